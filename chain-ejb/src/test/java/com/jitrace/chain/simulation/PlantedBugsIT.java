@@ -67,6 +67,8 @@ class PlantedBugsIT {
         Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx400m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         own + System.getProperty("path.separator") + classPath,
                         Simulation.class.getName(),

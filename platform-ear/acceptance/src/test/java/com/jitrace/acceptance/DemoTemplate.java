@@ -65,6 +65,9 @@ final class DemoTemplate {
                 throw new IOException("no demo data after " + SEEDED_WITHIN + " at " + platform.url());
             }
             Files.writeString(demo, read(demo).replace(platform.url(), "http://template"));
+            // The archive of the server's classes shortens each later start, and no other test lasts until it is made.
+            Deadline.await(
+                    SEEDED_WITHIN, () -> !read(home.resolve("run/processes")).contains("classes "));
         }
         for (String own : new String[] {"run", "tmp", "log"}) {
             DataFolder.delete(home.resolve(own));

@@ -8,12 +8,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Starts the product inside the test's process, on a free port and with a folder of its own. */
 public final class Running {
     /** For servers that run for minutes: they need half the processor time to start, and are slower later. */
-    static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+    static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m";
 
     private static final Map<String, String> DEMO = Map.of("JITRACE_DEMO", "true");
 
@@ -53,13 +54,15 @@ public final class Running {
      * database is the embedded one, or the one that JITRACE_DB_URL and its companions name in this process's environment.
      */
     public static Platform start(Path home, Map<String, String> settings) {
-        if (!settings.equals(DEMO)
+        Map<String, String> ofData = new HashMap<>(settings);
+        ofData.keySet().removeAll(List.of("JITRACE_HEAP_MB", "JITRACE_JVM_OPTIONS"));
+        if (!ofData.equals(DEMO)
                 || Files.exists(home.resolve("db"))
                 || !environment("JITRACE_DB_URL").isEmpty()) {
             return launch(home, settings);
         }
         try {
-            DemoTemplate.copyTo(home, empty -> launch(empty, settings));
+            DemoTemplate.copyTo(home, empty -> launch(empty, DEMO));
             Platform platform = launch(home, settings);
             DemoTemplate.address(home, platform.url());
             return platform;

@@ -58,7 +58,7 @@ class CouncilIT {
     void everyPromiseHoldsInManyLives() throws Exception {
         Path stub = stub();
         Path output = folder.resolve("output");
-        int code = child(stub.toString(), output, String.valueOf(LIVES), "2");
+        int code = child(stub.toString(), output, String.valueOf(LIVES), "2", 4);
         String said = Files.readString(output, StandardCharsets.UTF_8);
         System.out.println("council: " + said.strip());
         assertThat(code).as(said).isZero();
@@ -118,11 +118,14 @@ class CouncilIT {
         return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
-    private static int child(String before, Path output, String lives, String threads)
+    /** @param compilers 1 for a short run, which ends before the JVM's second compiler would pay; else 4 */
+    private static int child(String before, Path output, String lives, String threads, int compilers)
             throws IOException, InterruptedException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx600m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=" + compilers,
                         "-cp",
                         before + File.pathSeparator + classPath(),
                         Council.class.getName(),
@@ -140,7 +143,7 @@ class CouncilIT {
         Path own = Files.createTempDirectory(folder, "bug");
         bug.compile(own, classPath());
         Path output = own.resolve("output");
-        int code = child(own + File.pathSeparator + stub, output, SEEDS_MAX, "1");
+        int code = child(own + File.pathSeparator + stub, output, SEEDS_MAX, "1", 1);
         String said = Files.readString(output, StandardCharsets.UTF_8);
         Matcher red = RED.matcher(said);
         boolean caught = code == 1 && red.find() && bug.promises().contains(Promise.valueOf(red.group(2)));

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * An archive of the server's classes for the JVM (class data sharing), which shortens later starts. The first start records the classes that it
- * loads; when the server is ready, a process with low priority creates the archive. An archive is valid for one JDK and one class path, so its name
+ * loads; when the server is ready, a process with lower priority creates the archive. An archive is valid for one JDK and one class path, so its name
  * contains a digest of both.
  */
 final class ClassArchive {
@@ -95,7 +95,7 @@ final class ClassArchive {
                     List.of(
                             "/usr/bin/nice",
                             "-n",
-                            "19",
+                            "5",
                             UnpackedServer.java().toString(),
                             "-Xshare:dump",
                             "-XX:SharedClassListFile=" + classes,
