@@ -21,14 +21,16 @@
     const region = new URLSearchParams(location.search).get('region');
     const {genesis} = await json('/chain/genesis');
     const answer = await json(location.pathname + '?format=json' + (region ? '&region=' + encodeURIComponent(region) : ''));
+    const succession = await json('/chain/succession');
     const found = await verify(answer, {
-      ...held(location.pathname), genesis, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
+      ...held(location.pathname), genesis, succession, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
       fallback: () => load('/static/noble-ed25519.js', dataset.noble),
     });
     return {answer, found, fits: found.steps.every(step => step.result === 'ok')};
   }
 
   async function prove() {
+    if (!crypto.subtle) await import('/static/digest.js');
     const verifier = await load('/static/verifier.js', dataset.verifier), first = await once(verifier);
     if (first.fits) return first;
     // the record may have grown between the page and the proof, and the published checkpoint comes once a second
@@ -54,6 +56,7 @@
   }
 
   const sha256 = async address => {
+    if (!crypto.subtle) await import('/static/digest.js');
     const answer = await fetch(address, {credentials: 'omit'});
     if (!answer.ok) throw Error(address + ' ' + answer.status);
     const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', await answer.arrayBuffer()));

@@ -3,6 +3,7 @@
 // PrimeFaces spoils scripts of the type module, so this is none and fetches its module itself.
 (async () => {
 'use strict';
+if (!crypto.subtle) await import('/static/digest.js');
 const { sha, hex, unhex, verifies } = await import('/static/verifier.js');
 
 const ANSWER_MILLIS_MAX = 3000;

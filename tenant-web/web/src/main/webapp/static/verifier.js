@@ -140,6 +140,31 @@ export async function itemRoot(value, index, siblings) {
 export const history = async (before, leaf) => sha(tag('hist'), before, await leafHash(text(leaf)));
 export const opening = async (salt, value) => hex(await sha(tag('open'), unhex(salt), text(jcs(value))));
 
+// --- who followed the validators of the genesis
+/** The sets of validators by their hashes. A step that does not hold adds none. */
+export async function successors(genesis, {epochs = [], changes = []} = {}, fallback) {
+  const sets = new Map(), add = async set => sets.set(await setHash(set), set);
+  await add(genesis.validators);
+  for (const {approvals, ...said} of epochs) {
+    let signers = 0;
+    for (const operator of genesis.operators) {
+      const own = approvals.find(a => a.operator === operator.name);
+      if (own && await verifies(unb64(operator.key), unb64(own.sig), join([tag('epoch'), text(jcs(said))]), fallback)) signers++;
+    }
+    if (signers >= genesis.operatorThreshold && said.chain === await chainId(genesis)) await add(said.set);
+  }
+  for (const {entry, block, checkpoint} of changes) {
+    const head = JSON.parse(block.leaf), {t, body} = JSON.parse(entry.leaf), validators = sets.get(head.set);
+    if (!validators || t !== 'validators' || !(entry.index >= block.index - head.batches - head.entries)) continue;
+    const c = await certified(checkpoint, {...genesis, validators}, fallback);
+    const has = async l => included(await leafHash(text(l.leaf)), l.index, c.size, hashes(l.inclusion), c.root);
+    if (c.sound && block.index === c.size - 1 && await has(block) && await has(entry)) {
+      await add(body.add ? [...validators, {name: body.add.split('+')[0], vkey: body.add}] : validators.filter(v => v.name !== body.remove));
+    }
+  }
+  return sets;
+}
+
 // --- codes
 const SYMBOLS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 export const check = symbols => SYMBOLS[[...symbols].reduce((c, s) => (c = (c ^ SYMBOLS.indexOf(s)) << 1) & 32 ? c ^ 37 : c, 0)];
@@ -160,7 +185,7 @@ const RANK = ['ok', 'none', 'no'];
 
 /**
  * @param answer the verdict as JSON
- * @param ask {code, gtin (or ""): what the reader holds; state: what the page says; genesis, pinned: its hash; fallback}
+ * @param ask {code, gtin (or ""): what the reader holds; state: what the page says; genesis, pinned: its hash; succession; fallback}
  * @return {steps: [{id, result: ok | no | none}], facts}; "none" = this answer holds nothing that could show it
  */
 export async function verify(answer, ask) {
@@ -174,21 +199,32 @@ export async function verify(answer, ask) {
     await hold('shown', () => answer.state === 'MISTYPED' && ask.state === 'MISTYPED');
     return done();
   }
-  const ref = code.slice(0, 5), set = await setHash(genesis.validators);
+  const ref = code.slice(0, 5);
+  let sets, named;
+  // the set that the state's block names comes first; a note of the second after a change may be of another one
+  const count = async n => {
+    let first;
+    for (const validators of new Set([named || genesis.validators, ...sets.values()])) {
+      const c = {...await certified(n, {...genesis, validators}, ask.fallback), validators: validators.length};
+      if (c.sound) return c;
+      first ??= c;
+    }
+    return first;
+  };
   const note = async n => {
-    const c = notes[n] ??= await certified(n, genesis, ask.fallback);
-    Object.assign(facts, {signers: c.signers, validators: genesis.validators.length, quorum: quorum(genesis.validators.length)});
+    const c = notes[n] ??= await count(n);
+    Object.assign(facts, {signers: c.signers, validators: c.validators, quorum: quorum(c.validators)});
     return c;
   };
   const signed = async (n, index, leaf, path, id, last) => {
     const c = await note(n);
-    await hold('signed', () => c.sound);
+    await known('signed', named, () => c.sound);
     await hold(id, async () => (!last || index === c.size - 1) && included(await leafHash(text(leaf)), index, c.size, hashes(path), c.root));
     return c.size;
   };
   const bundle = async b => {
     const block = JSON.parse(b.blockLeaf), size = await signed(b.checkpoint, b.index, b.blockLeaf, b.inclusion, 'block', true);
-    if (block.set !== set) mark('signed', 1);
+    if (!sets.has(block.set)) mark('signed', 1);
     await hold('state', async () => hex(await stateRoot(b.key, b.value, b.end, hashes(b.path))) === block.state);
     Object.assign(facts, {height: block.height, time: block.time});
     return size;
@@ -198,6 +234,8 @@ export async function verify(answer, ask) {
     return done();
   }
   try {
+    sets = await successors(genesis, ask.succession, ask.fallback);
+    named = sets.get(JSON.parse(proof.state.blockLeaf).set);
     await hold('state', () => proof.state.key === 'batch.' + ref);
     const size = await bundle(proof.state), batch = proof.state.value;
     if (answer.state === 'UNKNOWN') {
@@ -300,7 +338,8 @@ if (globalThis.process?.argv?.[3] && /verifier\.m?js$/.test(process.argv[1])) {
   let kept;
   if (/^https?:/.test(from)) {
     const url = new URL(from), ask = async path => (await fetch(new URL(path, url))).json();
-    kept = {...held(url.pathname), answer: await ask(url.pathname + '?format=json'), ...await ask('/chain/genesis')};
+    kept = {...held(url.pathname), answer: await ask(url.pathname + '?format=json'), ...await ask('/chain/genesis'),
+      succession: await ask('/chain/succession')};
   } else kept = JSON.parse(await (await import('node:fs/promises')).readFile(from, 'utf8'));
   const {answer, code} = kept, {steps, facts} = await verify(answer, {...kept, state: answer.state, pinned});
   for (const step of steps) console.log(step.result.padEnd(5) + step.id);

@@ -1,6 +1,7 @@
 // Finds a counter so that SHA-256(challenge "." counter) begins with the wanted number of zero bits, then asks for the page again.
 (async () => {
   'use strict';
+  if (!crypto.subtle) await import('/static/digest.js');
   const told = document.getElementById('work');
   const { challenge, address } = told.dataset;
   const bits = Number(told.dataset.bits);

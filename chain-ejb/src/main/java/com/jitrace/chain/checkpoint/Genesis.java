@@ -9,7 +9,6 @@ import com.jitrace.chain.signing.Operators;
 import com.jitrace.chain.signing.PublicKey;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -75,8 +74,7 @@ public record Genesis(
             Genesis genesis = new Genesis(
                     object.whole("epoch"),
                     object.text("origin"),
-                    objects(
-                            object,
+                    object.objects(
                             "operators",
                             o -> new Operator(
                                     o.text("name"),
@@ -91,15 +89,5 @@ public record Genesis(
         } catch (IllegalStateException | IllegalArgumentException e) {
             throw Malformed.form("no genesis: " + e.getMessage());
         }
-    }
-
-    private static <T> List<T> objects(CanonicalJson object, String name, Function<CanonicalJson, T> reader) {
-        if (object.get(name).orElse(Json.whole(0)) instanceof Json.Array array) {
-            return array.values().stream()
-                    .map(v -> v instanceof CanonicalJson o ? o : CanonicalJson.EMPTY)
-                    .map(reader)
-                    .toList();
-        }
-        throw Malformed.form("no " + name);
     }
 }

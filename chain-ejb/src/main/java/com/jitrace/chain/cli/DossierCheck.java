@@ -3,6 +3,7 @@ package com.jitrace.chain.cli;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
+import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -13,12 +14,12 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.chain.merkle.Opening;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,6 +36,7 @@ final class DossierCheck {
     private static final String MANIFEST = "manifest.json";
     private static final String MANIFEST_HASH = "manifest.sha256";
     private static final String GENESIS = "genesis.json";
+    private static final String SUCCESSION = "succession.json";
     private static final String CHECKPOINT = "checkpoint.txt";
     private static final String ENTRIES = "entries.json";
     private static final String RECORDS = "records.json";
@@ -65,6 +67,7 @@ final class DossierCheck {
             throw new Dossier.Wrong(MANIFEST, "it names another genesis than " + genesis.chainId());
         }
         Certificate certificate = certificate(genesis);
+        ValidatorSet signers = signers(certificate, genesis);
         List<Entry> entries = entries(certificate.checkpoint());
         String of = manifest.optionalText("of").orElse("");
         if (!isNamed(of, entries)) {
@@ -80,7 +83,7 @@ final class DossierCheck {
                 records,
                 documents,
                 certificate.checkpoint().size(),
-                certificate.signers(genesis.validatorSet()).size());
+                certificate.signers(signers).size());
     }
 
     /** The manifest must list every file except itself and its hash exactly once, with length and hash. */
@@ -120,10 +123,20 @@ final class DossierCheck {
                 .orElseThrow(() -> new Dossier.Wrong(CHECKPOINT, "it is no signed note"));
         if (!certificate.checkpoint().origin().equals(genesis.origin())) {
             throw new Dossier.Wrong(CHECKPOINT, "it is of another log");
-        } else if (!certificate.certifiedBy(genesis.validatorSet())) {
-            throw new Dossier.Wrong(CHECKPOINT, "no quorum of the genesis' validators signed it");
         }
         return certificate;
+    }
+
+    /** The validators of the genesis, or their successors, whose quorum signed. */
+    private ValidatorSet signers(Certificate certificate, Genesis genesis) throws Dossier.Wrong {
+        List<ValidatorSet> sets = pack.files().containsKey(SUCCESSION)
+                ? pack.read(SUCCESSION, bytes -> Succession.parse(bytes).sets(genesis))
+                : List.of(genesis.validatorSet());
+        return sets.reversed().stream()
+                .filter(certificate::certifiedBy)
+                .findFirst()
+                .orElseThrow(() -> new Dossier.Wrong(
+                        CHECKPOINT, "no quorum of the genesis' validators signed it, nor of their successors"));
     }
 
     private List<Entry> entries(CheckpointText checkpoint) throws Dossier.Wrong {
@@ -153,22 +166,6 @@ final class DossierCheck {
             return entry;
         } catch (Malformed e) {
             throw new Dossier.Wrong(ENTRIES, "entry " + index + ": " + e.detail());
-        }
-    }
-
-    private static List<Hash> path(String base64) throws Dossier.Wrong {
-        try {
-            byte[] bytes = Base64.getDecoder().decode(base64);
-            if (bytes.length % Hash.BYTES != 0) {
-                throw new Dossier.Wrong(ENTRIES, "a path of " + bytes.length + " bytes");
-            }
-            List<Hash> path = new ArrayList<>();
-            for (int at = 0; at < bytes.length; at += Hash.BYTES) {
-                path.add(Hash.of(java.util.Arrays.copyOfRange(bytes, at, at + Hash.BYTES)));
-            }
-            return path;
-        } catch (IllegalArgumentException e) {
-            throw new Dossier.Wrong(ENTRIES, "a path that is no base64");
         }
     }
 
@@ -220,7 +217,7 @@ final class DossierCheck {
         }
         Set<String> rest = new TreeSet<>(pack.files().keySet());
         rest.removeIf(name -> name.startsWith(Dossier.DOCUMENTS));
-        rest.removeAll(Set.of(MANIFEST, MANIFEST_HASH, GENESIS, CHECKPOINT, ENTRIES, RECORDS));
+        rest.removeAll(Set.of(MANIFEST, MANIFEST_HASH, GENESIS, SUCCESSION, CHECKPOINT, ENTRIES, RECORDS));
         for (String name : rest) {
             throw new Dossier.Wrong(name, "it has no place in a pack");
         }
@@ -287,5 +284,13 @@ final class DossierCheck {
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private static List<Hash> path(String base64) throws Dossier.Wrong {
+        try {
+            return Hash.split(base64);
+        } catch (IllegalArgumentException e) {
+            throw new Dossier.Wrong(ENTRIES, "a path that is no list of hashes: " + e.getMessage());
+        }
     }
 }

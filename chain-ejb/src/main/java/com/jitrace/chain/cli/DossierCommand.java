@@ -44,7 +44,7 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
         out.println("chain " + sound.chainId());
         out.println("sound: the pack of " + sound.of() + ", " + sound.files() + " files as the manifest names them");
         out.println("proved: " + sound.entries() + " entries are in the log of " + sound.size() + " leaves that "
-                + sound.signers() + " validators signed, a quorum of the genesis");
+                + sound.signers() + " validators signed, a quorum of the genesis or of its successors");
         out.println("proved: " + sound.records()
                 + " records are the ones that these entries name; what is sealed in them" + " is fixed and not shown");
         out.println("proved: " + sound.documents() + " documents are the ones that entries, records or documents name");

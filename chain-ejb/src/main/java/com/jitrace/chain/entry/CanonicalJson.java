@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * An immutable JSON object whose fields are in the order of RFC 8785 (UTF-16 code units). Two parallel arrays instead of a map: an object has about
@@ -180,5 +181,15 @@ public final class CanonicalJson implements Json {
         CanonicalJson object() {
             return owning(names.toArray(String[]::new), values.toArray(Json[]::new));
         }
+    }
+
+    /** Reads each element of a list, as an empty object if it is none; throws {@link Malformed} if the field is no list. */
+    public <T> List<T> objects(String name, Function<CanonicalJson, T> reader) {
+        if (!(get(name).orElse(EMPTY) instanceof Json.Array array)) {
+            throw Malformed.form("no " + name);
+        }
+        return array.values().stream()
+                .map(value -> reader.apply(value instanceof CanonicalJson object ? object : EMPTY))
+                .toList();
     }
 }

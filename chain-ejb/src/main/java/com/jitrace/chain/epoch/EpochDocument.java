@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * The operators' decision how a new epoch begins: {@code {approvals[],block?,chain,epoch,height,prev,reports[],set[],t:"epoch"}}. They sign tag
@@ -108,9 +107,9 @@ public record EpochDocument(
                     written.whole("height"),
                     written.text("prev"),
                     ValidatorSet.of(written.get("set").orElse(Json.whole(0))),
-                    objects(written, "reports", Report::of),
+                    written.objects("reports", Report::of),
                     written.optionalText("block").map(b -> Base64.getDecoder().decode(b)),
-                    objects(written, APPROVALS, o -> new Approval(o.text("operator"), o.text("sig"))));
+                    written.objects(APPROVALS, o -> new Approval(o.text("operator"), o.text("sig"))));
             if (!document.json().equals(written)) {
                 throw Malformed.form("an epoch document with other fields");
             }
@@ -118,14 +117,5 @@ public record EpochDocument(
         } catch (IllegalStateException | IllegalArgumentException e) {
             throw Malformed.form("no epoch document: " + e.getMessage());
         }
-    }
-
-    private static <T> List<T> objects(CanonicalJson object, String name, Function<CanonicalJson, T> reader) {
-        if (object.get(name).orElse(Json.whole(0)) instanceof Json.Array array) {
-            return array.values().stream()
-                    .map(v -> reader.apply(v instanceof CanonicalJson o ? o : CanonicalJson.EMPTY))
-                    .toList();
-        }
-        throw Malformed.form("no " + name);
     }
 }

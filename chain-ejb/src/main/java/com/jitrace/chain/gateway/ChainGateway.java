@@ -1,6 +1,7 @@
 package com.jitrace.chain.gateway;
 
 import com.jitrace.chain.checkpoint.Genesis;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.Optional;
 public interface ChainGateway {
     /** The first document of the chain: id, origin, quorum, validators and operators at its start. */
     Genesis genesis();
+
+    /** What leads from the validators of the genesis to those who signed the published checkpoint. */
+    Succession succession();
 
     /** Puts a batch into the pool, or refuses it if it can never be valid. An accepted batch is not final yet: see {@link #outcome}. */
     Submission submit(SignedBatch batch);

@@ -3,7 +3,10 @@ package com.jitrace.chain.merkle;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** An immutable SHA-256 value of 32 bytes, ordered by its unsigned bytes. */
 public final class Hash implements Comparable<Hash> {
@@ -125,5 +128,25 @@ public final class Hash implements Comparable<Hash> {
     @Override
     public String toString() {
         return hex();
+    }
+
+    /** One base64 text for all hashes; a list of hex texts would be half as large again. */
+    public static String joined(List<Hash> hashes) {
+        byte[] all = new byte[hashes.size() * BYTES];
+        for (int i = 0; i < hashes.size(); i++) {
+            hashes.get(i).copyTo(all, i * BYTES);
+        }
+        return Base64.getEncoder().encodeToString(all);
+    }
+
+    /** Reads what {@link #joined} wrote; throws IllegalArgumentException for anything else. */
+    public static List<Hash> split(String base64) {
+        byte[] all = Base64.getDecoder().decode(base64);
+        if (all.length % BYTES != 0) {
+            throw new IllegalArgumentException("hashes of " + all.length + " bytes");
+        }
+        return IntStream.range(0, all.length / BYTES)
+                .mapToObj(i -> of(Arrays.copyOfRange(all, i * BYTES, (i + 1) * BYTES)))
+                .toList();
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.epoch.Epochs;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
@@ -87,6 +88,7 @@ public final class Node implements ChainGateway, AutoCloseable {
     private final Outcomes outcomes = new Outcomes();
     private final Chain chain;
     private final Publication publication;
+    private final ValidatorHistory history;
     private final BatchIntake intake;
     private final PeerSync peers;
     private final BlockProposer proposer;
@@ -102,6 +104,7 @@ public final class Node implements ChainGateway, AutoCloseable {
         this.ledger = new Ledger(OpenedBatch::signedBy, parts.epochs());
         this.chain = new Chain(parts, ledger, pool::get, new Watch());
         this.publication = new Publication(chain, parts);
+        this.history = new ValidatorHistory(height -> blocks(height, 1).getFirst(), parts.state()::tiles);
         this.intake = new BatchIntake(parts, ledger, pool, outcomes);
         this.peers = new PeerSync(parts, chain, pool, outcomes, intake);
         this.overview = new Overview(parts, chain, pool, peers, publication, lags);
@@ -190,6 +193,15 @@ public final class Node implements ChainGateway, AutoCloseable {
     @Override
     public Genesis genesis() {
         return parts.genesis();
+    }
+
+    @Override
+    public Succession succession() {
+        return new Succession(
+                parts.epochs().documents(),
+                checkpoint()
+                        .map(last -> history.upTo(BlockHeader.parse(last.leaf())))
+                        .orElse(List.of()));
     }
 
     /** The operators' documents that are installed on this node. */

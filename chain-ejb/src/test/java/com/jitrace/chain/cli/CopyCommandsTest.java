@@ -2,6 +2,8 @@ package com.jitrace.chain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.NewNetwork;
@@ -93,6 +95,15 @@ class CopyCommandsTest {
         try (ChainNode opened = ChainNode.open(Settings.at(copy))) {
             SmallChain chain = new SmallChain(opened.node(), copy);
             chain.allowed("third", chain.approved(World.party("third")));
+            chain.awaitPublished();
+            Certificate newest = Certificate.parse(
+                            opened.node().checkpoint().orElseThrow().checkpoint())
+                    .orElseThrow();
+            assertThat(Succession.parse(opened.node().succession().canonical())
+                            .sets(opened.node().genesis()))
+                    .as("a reader finds from the first key to the new one")
+                    .extracting(newest::certifiedBy)
+                    .containsExactly(false, true);
             assertThat(opened.node().head().haltReason()).isEmpty();
         }
         assertThat(verified(copy)).isEqualTo(VerifyCommand.SOUND);

@@ -3,10 +3,14 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.jitrace.acceptance.browser.ChromiumFinder;
+import com.jitrace.acceptance.browser.ProofPanel;
 import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.backup.BackupCommands;
 import com.jitrace.launcher.settings.Settings;
 import com.jitrace.launcher.trouble.CannotStart;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Playwright;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -86,6 +90,7 @@ class BackupIT {
                 }
             }
             brand.postFinal("/api/v1/sales", sale(codes.get(codes.size() - 1)));
+            proofsHoldWithTheNewKeys(platform, brand, codes.getLast());
             System.out.println(
                     "house-11: " + before.size() + " accepted before the backup, all final after the restore; "
                             + accepted.size() + " accepted in all, " + later + " of them after its moment");
@@ -93,6 +98,21 @@ class BackupIT {
         assertThat(verify(home)).isZero();
         assertThat(verify(home, lost)).isNotEqualTo(FORK);
         assertThat(verify(lost, home)).isNotEqualTo(FORK);
+    }
+
+    /** The item was sold after the restore, so only the new keys have signed its record. */
+    private static void proofsHoldWithTheNewKeys(Platform platform, Client brand, String[] code) throws Exception {
+        Path dossier = Files.move(
+                brand.fetch("/api/v1/trace/pack?of=" + code[2]), platform.home().resolve("item.zip"));
+        assertThat(verify(dossier)).isZero();
+        String item = platform.url() + "/01/" + code[1] + "/21/" + code[2];
+        try (Playwright playwright = Playwright.create()) {
+            Browser browser = ChromiumFinder.launch(playwright);
+            assertThat(ProofPanel.check(browser, item, same -> same)).startsWith("ok: ");
+            assertThat(ProofPanel.check(browser, item, text -> text.replace("\"height\":", "\"height\":1")))
+                    .as("an epoch that the operators did not sign")
+                    .startsWith("none: ");
+        }
     }
 
     /** Returns the submissions that were accepted before the backup began. */

@@ -226,9 +226,15 @@ class ProofIT {
         assertThat(usual)
                 .as("the code is not sent to /chain")
                 .filteredOn(url -> url.contains("/chain/"))
-                .allMatch(url -> url.endsWith("/chain/genesis"));
+                .allMatch(url -> url.endsWith("/chain/genesis") || url.endsWith("/chain/succession"));
         System.out.println(
                 "page-3: without Ed25519 in the browser the fallback verifies, and refuses a forged certificate");
+    }
+
+    @Test
+    void aPageThatCameByPlainHttpChecksToo() {
+        Said said = check(item("SOLD"), page -> {}, "delete Crypto.prototype.subtle;");
+        assertThat(said.all()).as(said.toString()).isEqualTo("ok");
     }
 
     @Test

@@ -8,9 +8,7 @@ import com.jitrace.chain.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -86,22 +84,10 @@ public final class ReadInterface {
         if (!method.equals("GET") && !method.equals("HEAD")) {
             return Answer.onlyReading(method);
         }
-        Map<String, Integer> fixed = new TreeMap<>(Map.of(
-                "/chain/genesis",
-                0,
-                "/chain/validators",
-                1,
-                "/chain/checkpoint",
-                2,
-                "/chain/blocks",
-                3,
-                "/chain/network",
-                4,
-                "/chain/epochs",
-                5));
-        return switch (fixed.getOrDefault(path, -1)) {
-            case 0 -> Answer.current(Answer.JSON, Shapes.genesis(node.genesis()).canonical());
-            case 1 ->
+        return switch (path) {
+            case "/chain/genesis" ->
+                Answer.current(Answer.JSON, Shapes.genesis(node.genesis()).canonical());
+            case "/chain/validators" ->
                 Answer.current(
                         Answer.JSON,
                         Shapes.validators(node.genesis())
@@ -109,14 +95,17 @@ public final class ReadInterface {
                                         "receipts",
                                         List.of(node.identity().receiptVkey().text()))
                                 .canonical());
-            case 2 ->
+            case "/chain/checkpoint" ->
                 node.checkpoint()
                         .map(p -> Answer.fleeting(Answer.TEXT, p.checkpoint()))
                         .orElseGet(() -> Answer.notFound("no block is certified yet"));
-            case 3 -> large(() -> blocks(query));
-            case 4 ->
+            case "/chain/blocks" -> large(() -> blocks(query));
+            case "/chain/network" ->
                 Answer.fleeting(Answer.JSON, NetworkShape.of(node.network()).toString());
-            case 5 -> Answer.current(Answer.JSON, Shapes.epochs(node.epochs()).canonical());
+            case "/chain/epochs" ->
+                Answer.current(Answer.JSON, Shapes.epochs(node.epochs()).canonical());
+            case "/chain/succession" ->
+                Answer.current(Answer.JSON, node.succession().canonical());
             default -> matched(path);
         };
     }

@@ -96,10 +96,10 @@ final class Shapes {
         CanonicalJson bundle = CanonicalJson.EMPTY
                 .with("blockLeaf", new String(proof.blockProof().leaf(), StandardCharsets.UTF_8))
                 .with("checkpoint", proof.blockProof().checkpoint())
-                .with("inclusion", joined(proof.blockProof().path()))
+                .with("inclusion", Hash.joined(proof.blockProof().path()))
                 .with("index", proof.blockProof().index())
                 .with("key", proof.key())
-                .with("path", joined(proof.path()));
+                .with("path", Hash.joined(proof.path()));
         CanonicalJson valued = proof.value().map(v -> bundle.with("value", v)).orElse(bundle);
         CanonicalJson ended = proof.terminal()
                 .map(t -> valued.with(
@@ -114,18 +114,9 @@ final class Shapes {
     private static CanonicalJson item(StateProof.ItemPath item) {
         CanonicalJson shape = CanonicalJson.EMPTY
                 .with("index", item.index())
-                .with("path", joined(item.path()))
+                .with("path", Hash.joined(item.path()))
                 .with("ref", item.ref());
         Optional<CanonicalJson> value = item.value();
         return value.map(v -> shape.with("value", v)).orElse(shape);
-    }
-
-    /** One base64 text for all hashes; a list of hex texts would make the answer half as large again. */
-    private static String joined(List<Hash> hashes) {
-        byte[] bytes = new byte[hashes.size() * Hash.BYTES];
-        for (int i = 0; i < hashes.size(); i++) {
-            hashes.get(i).copyTo(bytes, i * Hash.BYTES);
-        }
-        return Base64.getEncoder().encodeToString(bytes);
     }
 }

@@ -302,6 +302,7 @@ class BesideIT {
             operator.fill("validator-key", fifth.key()).click("add-validator").isTold("It is proposed.");
             second.open("proposals").click("approve");
             awaitValidators(5);
+            readersCountTheNewValidator(browser);
             operator.open("network");
             operator.page().getByTestId("remove-validator").last().click();
             operator.isTold("It is proposed.");
@@ -310,6 +311,17 @@ class BesideIT {
             assertThat(operator.open("network").page().getByTestId("validator").allInnerTexts())
                     .doesNotContain(fifth.name());
         }
+    }
+
+    private static void readersCountTheNewValidator(Browser browser) {
+        theOthersGoOn();
+        String item = site.item("SOLD");
+        ValidatorProcesses.await(
+                "a proof by five",
+                () -> ProofPanel.check(browser, item, same -> same).matches("(?s)ok: .* of 5 validators.*"));
+        assertThat(ProofPanel.check(browser, item, text -> text.replace("— v", "— x")))
+                .as("a change that the former validators did not sign")
+                .startsWith("none: ");
     }
 
     private static boolean follows(String name) {

@@ -19,6 +19,9 @@ record Bundle(byte[] bytes, Optional<Checkpoint> checkpoint) {
     /** File name of the attachment in a report PDF. */
     static final String NAME = "proof.json";
 
+    /** Each report stores it, and an epoch document may hold a whole block. Without it signatures read as "not checked". */
+    private static final int SUCCESSION_BYTES_MAX = 256 << 10;
+
     /**
      * A published state of the log (C2SP tlog-checkpoint).
      *
@@ -40,12 +43,17 @@ record Bundle(byte[] bytes, Optional<Checkpoint> checkpoint) {
         return Hash.over(bytes).hex();
     }
 
-    /** @param genesis canonical JSON of the genesis document */
-    static byte[] of(String gtin, byte[] genesis, JsonObject answer) {
+    /** Genesis and succession are canonical JSON. */
+    static byte[] of(String gtin, byte[] genesis, byte[] succession, JsonObject answer) {
         return JsonFactory.object()
                 .add("code", answer.getString("code"))
                 .add("gtin", gtin)
                 .add("genesis", parsed(new String(genesis, StandardCharsets.UTF_8)))
+                .add(
+                        "succession",
+                        succession.length > SUCCESSION_BYTES_MAX
+                                ? JsonObject.EMPTY_JSON_OBJECT
+                                : parsed(new String(succession, StandardCharsets.UTF_8)))
                 .add("answer", answer)
                 .build()
                 .toString()

@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -44,7 +45,8 @@ public class CapturingVerdicts {
     public Fixed fix(Optional<String> gtin, String serial, Optional<String> region, Language language) {
         ProvableVerdict answer = verifying.verifyToProve(gtin, serial, region);
         Verdict verdict = answer.verdict();
-        byte[] bundle = Bundle.of(gtin.orElse(""), proving.genesis(), VerdictJson.of(verdict, proof(answer), language));
+        JsonObject proved = VerdictJson.of(verdict, proof(answer), language);
+        byte[] bundle = Bundle.of(gtin.orElse(""), proving.genesis(), proving.succession(), proved);
         return new Fixed(
                 verdict.state().name(), new Answered(language.tag(), GivenAnswer.inAllLanguages(verdict), bundle));
     }

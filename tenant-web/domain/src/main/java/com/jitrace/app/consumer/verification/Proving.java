@@ -38,6 +38,11 @@ public class Proving {
         return chain.genesis().canonical();
     }
 
+    /** What leads from the validators of the genesis to the present ones, as canonical JSON. */
+    public byte[] succession() {
+        return chain.succession().canonical();
+    }
+
     /** The proof of a verdict; empty when the verdict says nothing that can be proven. */
     public Optional<Proof> prove(ProvableVerdict answer) {
         if (chain.head().height() == 0) {

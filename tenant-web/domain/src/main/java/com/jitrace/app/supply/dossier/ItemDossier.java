@@ -2,14 +2,13 @@ package com.jitrace.app.supply.dossier;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.Opening;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ record ItemDossier(
         List<EntryProof> entries,
         List<Opening> records,
         SortedMap<String, Document> documents) {
-    record Genesis(String chainId, byte[] canonical) {}
+    record Genesis(String chainId, byte[] canonical, Succession succession) {}
 
     /** The content of a document; videos have up to 50 MB and are never completely in memory. */
     interface Document {
@@ -77,6 +76,9 @@ record ItemDossier(
     void writeTo(OutputStream out) throws IOException {
         SortedMap<String, Entry> files = new TreeMap<>();
         files.put("genesis.json", Entry.of(genesis.canonical()));
+        if (!genesis.succession().isEmpty()) {
+            files.put("succession.json", Entry.of(genesis.succession().canonical()));
+        }
         files.put("checkpoint.txt", Entry.of(entries.get(0).checkpoint().getBytes(StandardCharsets.UTF_8)));
         files.put(
                 "entries.json",
@@ -98,10 +100,8 @@ record ItemDossier(
     }
 
     private static Json entry(EntryProof entry) {
-        ByteArrayOutputStream path = new ByteArrayOutputStream();
-        entry.path().forEach(hash -> path.writeBytes(hash.bytes()));
         return CanonicalJson.EMPTY
-                .with("inclusion", Base64.getEncoder().encodeToString(path.toByteArray()))
+                .with("inclusion", Hash.joined(entry.path()))
                 .with("index", entry.index())
                 .with("leaf", new String(entry.leaf(), StandardCharsets.UTF_8));
     }

@@ -16,6 +16,8 @@ import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Opening;
@@ -133,7 +135,7 @@ public class MakingDossiers {
         ItemDossier pack = new ItemDossier(
                 item.ref() + "/" + span.first(),
                 new ItemDossier.Genesis(
-                        chain.genesis().chainId(), chain.genesis().canonical()),
+                        chain.genesis().chainId(), chain.genesis().canonical(), succession(proofs.getFirst())),
                 proofs,
                 records,
                 documents.get());
@@ -141,6 +143,14 @@ public class MakingDossiers {
         DossierFile zip = DossierFile.of(pack);
         log.record(who, SecurityEvent.Kind.EXPORT, name);
         return new Made(name, zip);
+    }
+
+    /** Left out where the first validators suffice: the first release of chain.jar refuses a file that it does not know. */
+    private Succession succession(EntryProof proof) {
+        boolean byTheFirst = Certificate.parse(proof.checkpoint())
+                .filter(note -> note.certifiedBy(chain.genesis().validatorSet()))
+                .isPresent();
+        return byTheFirst ? Succession.NONE : chain.succession();
     }
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */

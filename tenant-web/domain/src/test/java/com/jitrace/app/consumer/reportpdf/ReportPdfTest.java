@@ -20,6 +20,7 @@ import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.pdf.Paper;
 import com.jitrace.app.text.Language;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -307,7 +308,7 @@ class ReportPdfTest {
         return new Answered(
                 language.tag(),
                 GivenAnswer.inAllLanguages(verdict),
-                Bundle.of(SomeReports.SUBJECT.gtin(), genesis, answer));
+                Bundle.of(SomeReports.SUBJECT.gtin(), genesis, Succession.NONE.canonical(), answer));
     }
 
     private static byte[] bottle(int width, int height) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.Opening;
@@ -44,7 +45,7 @@ class ItemDossierTest {
         String hash = Hash.over(SHEET).hex();
         return new ItemDossier(
                 "7F3KQ/12",
-                new ItemDossier.Genesis("a".repeat(64), ascii("{}")),
+                new ItemDossier.Genesis("a".repeat(64), ascii("{}"), Succession.NONE),
                 List.of(entries),
                 List.of(RECORD),
                 new TreeMap<>(Map.of(hash, document)));

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.dossier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.Genesis;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
@@ -57,6 +58,11 @@ class OneCheckpointTest {
         @Override
         public Head head() {
             return new Head(1, size, 1, Optional.empty());
+        }
+
+        @Override
+        public Succession succession() {
+            return Succession.NONE;
         }
 
         @Override

@@ -5,6 +5,7 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.Vkey;
 import com.jitrace.chain.entry.Entry;
 import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
@@ -44,6 +45,11 @@ final class CountingChain implements ChainGateway {
     /** The authorisations that the accepted batches revoke, in the order of their first submission. */
     synchronized List<String> revoked() {
         return new ArrayList<>(taken.values());
+    }
+
+    @Override
+    public Succession succession() {
+        return Succession.NONE;
     }
 
     @Override

@@ -31,6 +31,7 @@ class VerifierFileTest {
     void whatOthersMadeAreTheFilesThatTheNoticesName() throws IOException {
         assertThat(Files.readString(NOTICES))
                 .contains(hash("noble-ed25519.js"))
+                .contains(hash("noble-sha2.js"))
                 .contains(hash("zxing-reader.js"))
                 .contains(hash("zxing-reader.wasm"));
     }
