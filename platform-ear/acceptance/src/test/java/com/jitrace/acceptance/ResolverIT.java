@@ -173,6 +173,15 @@ class ResolverIT {
     }
 
     @Test
+    void aLotMayHoldASlash() {
+        HttpResponse<String> page = get(item.replace("/21/", "/10/24%2F7/21/"), "Accept", "text/html");
+        assertThat(page.statusCode()).isEqualTo(200);
+        assertThat(page.body()).contains("data-state=\"SOLD\"");
+        assertLeads(get(product + "/10/24%2F7", "Accept", "*/*"), "https://brand.example/en?from=code");
+        assertThat(get("/c/..%2Fchain%2Fgenesis", "Accept", "*/*").statusCode()).isEqualTo(400);
+    }
+
+    @Test
     void badSyntaxIs400WithASentence() {
         for (String wrong : List.of(
                 product.substring(0, product.length() - 1) + "X/21/A",

@@ -7,11 +7,15 @@ import java.util.Optional;
 /** Refuses ambiguous paths, and answers 404 for pages that are only included in others. */
 final class PathRule implements Rule {
     private static final List<String> AMBIGUOUS = List.of(";", "\\", "%5c", "%00", "%0a", "%0d", "//", "/../", "/./");
+    private static final String SLASH = "%2f";
+
+    /** Addresses with a lot or serial, in which GS1 allows a slash. */
+    private static final List<String> OF_CODES = List.of("/01/", "/c/", "/report/");
 
     @Override
     public Optional<Refusal> refuse(RequestFacts asked) {
         String raw = asked.rawPath().toLowerCase(Locale.ROOT);
-        if (AMBIGUOUS.stream().anyMatch(raw::contains)) {
+        if (AMBIGUOUS.stream().anyMatch(raw::contains) || (raw.contains(SLASH) && !mayHoldSlash(raw))) {
             return Optional.of(Refusal.of(
                     new Problem(400, "PATH", "Ambiguous path", "The address holds a sign that is not allowed in it.")));
         }
@@ -20,5 +24,11 @@ final class PathRule implements Rule {
         boolean page = path.matches("/console/[a-z0-9-]+\\.xhtml") || path.startsWith("/jakarta.faces.resource/");
         boolean inner = path.startsWith("/web-inf") || path.startsWith("/meta-inf") || path.startsWith("/fragments");
         return (facelet && !page) || inner ? Optional.of(Refusal.of(Problem.of(404))) : Optional.empty();
+    }
+
+    /** The container decodes the slash before it chooses a servlet, so dots beside one would lead to another address. */
+    private static boolean mayHoldSlash(String raw) {
+        String decoded = raw.replace(SLASH, "/").replace("%2e", ".") + "/";
+        return OF_CODES.stream().anyMatch(raw::startsWith) && !decoded.contains("/../") && !decoded.contains("/./");
     }
 }

@@ -100,6 +100,10 @@ class RulesTest {
         "/console/%5c..,400",
         "//console/products.xhtml,400",
         "/01/%00,400",
+        "/01/09506000134352/10/L%2F1/21/ABC,",
+        "/01/09506000134352/21/..%2F..%2Fpeople,400",
+        "/c/a%2f%2E%2e,400",
+        "/api/v1%2Fpeople,400",
     })
     void fragmentsAreNotThereAndAmbiguousPathsAreRefused(String path, Integer status) {
         assertThat(new PathRule().refuse(get(path).asked()).map(r -> r.problem().status()))
