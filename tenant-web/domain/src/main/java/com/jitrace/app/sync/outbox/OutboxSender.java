@@ -22,7 +22,9 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
@@ -44,6 +46,9 @@ public class OutboxSender {
     private final Clock clock;
     private final RandomGenerator chance;
     private final OpeningDelivery openings;
+
+    /** When the oldest statement of each organisation that is not final was accepted. */
+    private final Map<OrganisationId, Long> waitingSince = new ConcurrentHashMap<>();
 
     private List<PreSubmitDelivery> enclosures = List.of();
 
@@ -91,9 +96,11 @@ public class OutboxSender {
     public boolean round(OrganisationId organisation) {
         List<OutboxRow> open = open(organisation);
         if (open.isEmpty()) {
+            waitingSince.remove(organisation);
             turn.over(organisation);
             return false;
         }
+        waitingSince.put(organisation, open.getFirst().createdAt());
         if (!turn.take(organisation)) {
             return true;
         }
@@ -107,6 +114,12 @@ public class OutboxSender {
             }
         }
         return true;
+    }
+
+    /** How long the oldest statement that the last rounds saw has waited to be final in its read model; 0 if none waits. */
+    public long lagMillis() {
+        long now = clock.millis();
+        return now - waitingSince.values().stream().reduce(now, Math::min);
     }
 
     private List<OutboxRow> open(OrganisationId organisation) {

@@ -2,6 +2,7 @@ package com.jitrace.app.web.monitoring;
 
 import com.jitrace.app.organisation.job.JobQueue;
 import com.jitrace.app.organisation.tenancy.TenantConnectionProvider;
+import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.NetworkState;
@@ -10,8 +11,8 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 
 /** What the platform is at, read at each question. */
 @ApplicationScoped
@@ -21,12 +22,14 @@ class PlatformGauges implements Measures {
     private final ChainGateway chain;
     private final Projector projector;
     private final JobQueue jobs;
+    private final OutboxSender outbox;
 
     @Inject
-    PlatformGauges(ChainGateway chain, Projector projector, JobQueue jobs) {
+    PlatformGauges(ChainGateway chain, Projector projector, JobQueue jobs, OutboxSender outbox) {
         this.chain = chain;
         this.projector = projector;
         this.jobs = jobs;
+        this.outbox = outbox;
     }
 
     @Override
@@ -71,6 +74,11 @@ class PlatformGauges implements Measures {
                 "jitrace_projection_failing",
                 "Read models that stay behind because their database fails",
                 () -> projector.behind().size());
+        number(
+                registry,
+                "jitrace_outbox_lag_seconds",
+                "Age of the oldest accepted statement that is not final",
+                () -> outbox.lagMillis() / MILLIS_PER_SECOND);
         number(registry, "jitrace_jobs_running", "Jobs that run", jobs::running);
         number(registry, "jitrace_jobs_waiting", "Organisations with waiting jobs", jobs::waiting);
         number(registry, "jitrace_database_connections", "Database connections in use", TenantConnectionProvider::lent);
@@ -85,11 +93,11 @@ class PlatformGauges implements Measures {
                 .register(registry);
     }
 
-    private static void number(PrometheusRegistry registry, String name, String help, IntSupplier value) {
+    private static void number(PrometheusRegistry registry, String name, String help, DoubleSupplier value) {
         GaugeWithCallback.builder()
                 .name(name)
                 .help(help)
-                .callback(gauge -> gauge.call(value.getAsInt()))
+                .callback(gauge -> gauge.call(value.getAsDouble()))
                 .register(registry);
     }
 }
