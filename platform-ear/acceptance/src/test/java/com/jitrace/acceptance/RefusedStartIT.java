@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.process.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +106,22 @@ class RefusedStartIT {
             assertThat(lines).singleElement().asString().startsWith("JiTrace cannot start: ");
             System.out.println(lines.get(0));
             return lines.get(0);
+        }
+    }
+
+    @Test
+    void aServerThatIsKilledWhileItStartsBlamesNoPack() throws Exception {
+        Path home = Running.newHome("k");
+        try (LauncherProcess launcher = LauncherProcess.start(home, Map.of("JITRACE_DEMO", "true"))) {
+            assertThat(Deadline.await(
+                            Duration.ofSeconds(180),
+                            () -> home.resolve("log/micro.log").toFile().length() > 1_000))
+                    .isTrue();
+            LauncherProcess.signal(
+                    "KILL",
+                    Objects.requireNonNull(LauncherProcess.processes(home).get("micro")));
+            assertThat(launcher.exitCode()).isEqualTo(1);
+            assertThat(launcher.said()).contains("killed while it started").doesNotContain("once more without");
         }
     }
 }

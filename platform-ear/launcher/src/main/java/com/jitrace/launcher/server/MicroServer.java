@@ -45,6 +45,7 @@ public final class MicroServer implements AutoCloseable {
     private static final String TEXT_FORMATTER = "com.sun.enterprise.server.logging.ODLLogFormatter";
     private static final String JSON_FORMATTER = "fish.payara.enterprise.server.logging.JSONLogFormatter";
     private static final int METASPACE_MEGABYTES_MAX = 400;
+    private static final int ENDED_BY_SIGNAL_ABOVE = 128;
 
     private final DataFolder folder;
     private final Path application;
@@ -143,6 +144,8 @@ public final class MicroServer implements AutoCloseable {
             options.addAll(order.application().jvmOptions());
             options.addAll(List.of(
                     "-Xms128m",
+                    // each step by which the space for classes grows costs a collection
+                    "-XX:MetaspaceSize=" + METASPACE_MEGABYTES_MAX / 2 + "m",
                     "-Xmx" + order.application().heapMegabytes() + "m",
                     "-XX:MaxMetaspaceSize=" + METASPACE_MEGABYTES_MAX + "m",
                     "-XX:+ExitOnOutOfMemoryError",
@@ -204,6 +207,11 @@ public final class MicroServer implements AutoCloseable {
                 () -> !process.alive() || nothingDeployed() || readiness.deployed(copy.proof()));
         boolean deployed = readiness.deployed(copy.proof());
         if (!process.alive()) {
+            if (process.end().orElse(0) > ENDED_BY_SIGNAL_ABOVE) {
+                // no pack is to blame
+                throw new CannotStart("The server was killed while it started, perhaps for lack of memory (log: "
+                        + process.logFile() + ")");
+            }
             return Optional.of("the server ended: " + firstTrouble(process.logTail()));
         }
         return deployed ? Optional.empty() : Optional.of(firstTrouble(process.logTail()));
