@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs key use cases on the newest servers of others, each as an administrator with the least rights of the manual. {@code .ci/database-server}
+ * Runs the tests of use cases on the newest servers of others, each as an administrator with the least rights of the manual. {@code .ci/database-server}
  * provides them.
  */
 class OtherServersIT {
     /** The exit code of the script when no server can be had on this machine. */
     private static final int NO_SERVER = 3;
 
-    private static final int MINUTES_MAX = 6;
+    private static final int MINUTES_MAX = 12;
     private static final Path ROOT =
             Path.of(System.getProperty("jitrace.root", "../..")).toAbsolutePath();
 
@@ -61,6 +61,8 @@ class OtherServersIT {
         ProcessBuilder tests = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         "-Xmx1g",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.awt.headless=true",
                         "-Djitrace.root=" + ROOT,
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),

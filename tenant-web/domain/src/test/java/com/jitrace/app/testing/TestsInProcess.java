@@ -1,35 +1,33 @@
 package com.jitrace.app.testing;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** Runs test classes in a process of their own, because {@link TestApplication} uses one database server per process. */
+/** Runs each unit test that uses the database in a process of their own, because {@link TestApplication} uses one database server per process. */
 final class TestsInProcess {
-    /** In {@code com.jitrace.app}: races between two web nodes, orders, the projection and an import. */
-    private static final Stream<String> CLASSES = Stream.of(
-            "organisation.tenancy.DatabasesTest",
-            "organisation.idempotency.OrganisationIdempotencyTest",
-            "organisation.job.JobsOfTwoNodesTest",
-            "goods.code.OrderingCodesTest",
-            "sync.projection.PartsProjectionTest",
-            "supply.part.ImportingRecordsTest");
+    private static final Path SOURCES =
+            Path.of(System.getProperty("jitrace.root", "../.."), "tenant-web/domain/src/test/java");
 
     private TestsInProcess() {}
 
     /** Ends with another code than 0 if a test fails or none is found. */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(
-                                        CLASSES.map(name -> DiscoverySelectors.selectClass("com.jitrace.app." + name))
-                                                .toList())
+                                .selectors(withDatabase())
                                 .build(),
                         summary);
         TestExecutionSummary result = summary.getSummary();
@@ -37,5 +35,22 @@ final class TestsInProcess {
         System.out.println("on " + System.getenv("JITRACE_TEST_DB_URL") + ": " + result.getTestsSucceededCount()
                 + " tests passed, " + result.getTotalFailureCount() + " failures");
         System.exit(result.getTotalFailureCount() == 0 && result.getTestsSucceededCount() > 0 ? 0 : 1);
+    }
+
+    private static List<ClassSelector> withDatabase() throws IOException {
+        List<ClassSelector> classes = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(SOURCES)) {
+            for (Path source : all.filter(file -> file.toString().endsWith("Test.java"))
+                    .sorted()
+                    .toList()) {
+                if (Files.readString(source).contains(TestApplication.class.getSimpleName())) {
+                    classes.add(DiscoverySelectors.selectClass(SOURCES.relativize(source)
+                            .toString()
+                            .replace(".java", "")
+                            .replace('/', '.')));
+                }
+            }
+        }
+        return classes;
     }
 }
