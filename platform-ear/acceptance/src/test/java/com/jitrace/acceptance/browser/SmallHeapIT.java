@@ -6,7 +6,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.jitrace.rules.Shown;
+import com.microsoft.playwright.Playwright;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +21,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +41,10 @@ import org.junit.jupiter.api.Test;
 @Tag("show-small-heap")
 class SmallHeapIT {
     private static final Map<String, String> SETTINGS = Map.of("JITRACE_HEAP_MB", "384");
+
+    /** Files of 8 MB, which together are larger than the heap. */
+    private static final int FILES = 60;
+
     private static final int PHOTOS = 8;
     private static final int SIGN_INS = 60;
     private static final int FEEDS = 20;
@@ -52,7 +60,8 @@ class SmallHeapIT {
     private static final String NONCE =
             Base64.getEncoder().encodeToString(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Test
     void whatComesAtOnceDoesNotEndASmallServer() throws Exception {
@@ -62,8 +71,11 @@ class SmallHeapIT {
             String key = site.apiKey("brand-admin");
             showVideo(new OrganisationClient(site, key), item);
             List<Callable<Integer>> work = work(site, key, item);
+            String ofAnother = itemOfAnotherBrand(site);
+            // the first answer of a server compiles the page
+            assertThat(get(ofAnother, "")).isEqualTo(200);
             AtomicBoolean over = new AtomicBoolean();
-            Future<List<Long>> verdicts = clients.submit(() -> verdicts(item, over));
+            Future<List<Long>> verdicts = clients.submit(() -> verdicts(ofAnother, over));
             List<Future<Integer>> answers = new ArrayList<>();
             work.forEach(one -> answers.add(clients.submit(one)));
             Map<Integer, Integer> statuses = new TreeMap<>();
@@ -76,9 +88,37 @@ class SmallHeapIT {
                     + "; " + millis.size() + " verdicts beside them, median " + millis.get(millis.size() / 2)
                     + " ms, slowest " + millis.getLast() + " ms (target " + VERDICT_MILLIS_TARGET + ")");
             assertThat(statuses.keySet()).as("answers").allMatch(status -> status < 500 || status == 503);
+            moreFilesThanTheHeapHolds(site, key, clients);
             assertThat(site.started().server().process().alive()).isTrue();
             assertThat(millis.getLast()).isLessThan(VERDICT_MILLIS_MAX);
         }
+    }
+
+    private static String itemOfAnotherBrand(DemoSite site) throws IOException {
+        try (Playwright playwright = Playwright.create()) {
+            return site.url() + "/c/"
+                    + new SecondBrand(site, ChromiumFinder.launch(playwright))
+                            .withCodes()
+                            .id(OrganisationClient.Kind.CODE);
+        }
+    }
+
+    private void moreFilesThanTheHeapHolds(DemoSite site, String key, ExecutorService clients) throws Exception {
+        byte[] file = Arrays.copyOf(photo(), 8_000_000);
+        HttpRequest.Builder upload = HttpRequest.newBuilder(URI.create(site.url() + "/api/v1/pictures"))
+                .header("Content-Type", "image/jpeg")
+                .header("Authorization", "Bearer " + key)
+                .POST(BodyPublishers.fromPublisher(
+                        BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(file)), file.length));
+        List<Callable<Integer>> uploads = new ArrayList<>();
+        repeat(FILES, uploads, () -> send(upload.copy()));
+        List<Integer> statuses = new ArrayList<>();
+        for (Future<Integer> answer : clients.invokeAll(uploads)) {
+            statuses.add(answer.get());
+        }
+        System.out.println("small-heap: " + FILES + " files of 8 MB at once, " + Collections.frequency(statuses, 503)
+                + " told to come again");
+        assertThat(statuses).allMatch(status -> status < 300 || status == 503).anyMatch(status -> status < 300);
     }
 
     /** Adds the video to the item's product, so that its dossiers contain it. */

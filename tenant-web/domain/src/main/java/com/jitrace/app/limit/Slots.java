@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  * in the order in which they ask. Ask outside a transaction, because a waiting caller would keep its database connection from others.
  */
 public final class Slots {
+    /** Each one that waits holds one of the server's 200 threads, which other requests need too. */
+    static final int WAITING_MAX = 64;
+
     private static final Map<String, Slots> KNOWN = new ConcurrentHashMap<>();
 
     private final String kind;
@@ -39,14 +42,23 @@ public final class Slots {
 
     /** Does the work in a slot. Throws {@link Busy} when none becomes free in time. */
     public <T> T work(Supplier<T> work) {
+        try (Slot slot = take()) {
+            return work.get();
+        }
+    }
+
+    /** A slot that is taken; close it once. */
+    public interface Slot extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** For work that throws checked exceptions. Throws {@link Busy} when no slot becomes free in time. */
+    public Slot take() {
         if (!isTaken()) {
             throw new Busy(count, waitMillisMax);
         }
-        try {
-            return work.get();
-        } finally {
-            free.release();
-        }
+        return free::release;
     }
 
     /** The same for callers that have an answer of their own for a busy server: empty when no slot becomes free in time. */
@@ -87,7 +99,7 @@ public final class Slots {
 
     private boolean isTaken() {
         try {
-            return free.tryAcquire(waitMillisMax, TimeUnit.MILLISECONDS);
+            return free.getQueueLength() < WAITING_MAX && free.tryAcquire(waitMillisMax, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class SlotsTest {
     private static final int CALLERS = 40;
@@ -63,5 +64,21 @@ class SlotsTest {
                     .hasMessage("broken");
         }
         assertThat(slots.work(() -> "done")).isEqualTo("done");
+    }
+
+    @Test
+    @Timeout(60)
+    void behindALongQueueACallerDoesNotWait() {
+        Slots one = new Slots("tests", 1, 120_000);
+        try (ExecutorService callers = Executors.newCachedThreadPool();
+                Slots.Slot taken = one.take()) {
+            for (int i = 0; i < Slots.WAITING_MAX; i++) {
+                callers.execute(() -> one.work(() -> "done"));
+            }
+            while (one.waiting() < Slots.WAITING_MAX) {
+                Thread.onSpinWait();
+            }
+            assertThat(one.tryWork(() -> "done")).isEmpty();
+        }
     }
 }

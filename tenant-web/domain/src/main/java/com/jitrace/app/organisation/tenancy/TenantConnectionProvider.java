@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.tenancy;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     private static final long serialVersionUID = 1L;
     static final String POOL = "jdbc/jitrace";
     static final String LOBBY = "jitrace_lobby";
+    private static final String NO_CONNECTION = "08001";
     private static final Pattern DATABASE = Pattern.compile("[a-z0-9]{3,32}");
 
     private static final AtomicInteger LENT = new AtomicInteger();
@@ -56,7 +58,7 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
         if (!DATABASE.matcher(database).matches()) {
             throw new SQLException("not the name of a database: " + database);
         }
-        Connection connection = pool().getConnection();
+        Connection connection = borrow();
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET ROLE `" + database + "`");
             connection.setCatalog(database);
@@ -80,6 +82,16 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
         } catch (SQLException e) {
             connection.abort(Runnable::run);
             throw e;
+        }
+    }
+
+    /** The server's pool reports a database that is away, and its own exhaustion, without an SQL state. */
+    private Connection borrow() throws SQLException {
+        DataSource pool = pool();
+        try {
+            return pool.getConnection();
+        } catch (SQLException e) {
+            throw new SQLTransientConnectionException(e.getMessage(), NO_CONNECTION, e);
         }
     }
 

@@ -44,6 +44,16 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
             caller.ifPresent(c -> known(sessions).begin(request, response, c.signedIn()));
             return caller.map(c -> admit(c, context)).orElse(AuthenticationStatus.SEND_FAILURE);
         }
+        try {
+            return byKeyOrSession(request, context);
+        } catch (RuntimeException e) {
+            // the container would answer 500 without a body
+            request.setAttribute(SecurityFilter.CALLER_UNKNOWN, e);
+            return context.doNothing();
+        }
+    }
+
+    private AuthenticationStatus byKeyOrSession(HttpServletRequest request, HttpMessageContext context) {
         String authorization = request.getHeader("Authorization");
         if (authorization != null) {
             Optional<SignedInPrincipal> caller = authorization.startsWith(BEARER)

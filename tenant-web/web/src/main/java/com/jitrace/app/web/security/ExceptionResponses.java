@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.tenancy.LostRace;
 import com.jitrace.app.sync.chainstatus.ChainUnavailable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import org.hibernate.exception.ConstraintViolationException;
@@ -36,6 +37,9 @@ final class ExceptionResponses {
     /** MySQL and MariaDB: another row has this unique key. */
     private static final int DUPLICATE_KEY = 1062;
 
+    /** SQL states of the class "connection exception". */
+    private static final String CONNECTION_STATES = "08";
+
     private static final int CAUSES_MAX = 20;
 
     private ExceptionResponses() {}
@@ -51,6 +55,10 @@ final class ExceptionResponses {
             }
             if (cause instanceof Busy) {
                 return busy();
+            }
+            if (cause instanceof SQLException sql
+                    && String.valueOf(sql.getSQLState()).startsWith(CONNECTION_STATES)) {
+                return databaseAway(sql);
             }
             if (cause instanceof LimitedBody.TooLarge large) {
                 return BodyRule.tooLarge(large.bytesMax());
@@ -102,6 +110,18 @@ final class ExceptionResponses {
                         "The server is busy",
                         "Too many requests of this kind came at the same time, so nothing was done. Try again in "
                                 + Busy.RETRY_AFTER_SECONDS + " seconds."),
+                Map.of("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS)));
+    }
+
+    private static Refusal databaseAway(SQLException why) {
+        LOG.log(Level.WARNING, "a request found no database: {0}", why.getMessage());
+        return new Refusal(
+                new Problem(
+                        503,
+                        "DATABASE",
+                        "The database does not answer",
+                        "Try again in " + Busy.RETRY_AFTER_SECONDS
+                                + " seconds. Before you repeat a change, look whether it was stored."),
                 Map.of("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS)));
     }
 

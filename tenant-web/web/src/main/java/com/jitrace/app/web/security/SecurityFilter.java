@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeptSessions;
@@ -35,11 +36,15 @@ public class SecurityFilter implements Filter {
     /** Request attribute: the API key in the request is invalid. */
     static final String KEY_REFUSED = "jitrace.key-refused";
 
+    /** Request attribute: the exception with which the look-up of key or session failed. */
+    static final String CALLER_UNKNOWN = "jitrace.caller-unknown";
+
     /** Request attribute: the scopes of the API key in the request. */
     static final String KEY_SCOPES = "jitrace.key-scopes";
 
     private static final Logger LOG = Logger.getLogger(SecurityFilter.class.getName());
     private static final int NONCE_BYTES = 18;
+    private final LargeBodies largeBodies = new LargeBodies(Runtime.getRuntime().maxMemory());
     private final TrustedProxies proxies;
     private final List<Rule> rules;
     private final AnswerHeaders answerHeaders;
@@ -107,7 +112,7 @@ public class SecurityFilter implements Filter {
             return;
         }
         HttpServletRequest limited = new LimitedRequest(request, BodyRule.limit(asked.path(), asked.contentType()));
-        try {
+        try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null)) {
             chain.doFilter(new BoundRequest(limited, response, sessions), response);
         } catch (IOException | ServletException | RuntimeException broken) {
             Answering.answer(
@@ -130,6 +135,9 @@ public class SecurityFilter implements Filter {
     }
 
     private static Optional<Refusal> stranger(HttpServletRequest request, RequestFacts asked) {
+        if (request.getAttribute(CALLER_UNKNOWN) instanceof RuntimeException failed) {
+            return Optional.of(ExceptionResponses.explain(failed, false));
+        }
         boolean refused = request.getAttribute(KEY_REFUSED) != null;
         return asked.withApiKey() && asked.forProgram() && refused
                 ? Optional.of(new Refusal(

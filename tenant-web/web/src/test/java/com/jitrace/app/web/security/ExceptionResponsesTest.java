@@ -65,4 +65,13 @@ class ExceptionResponsesTest {
                         .code())
                 .isEqualTo("BUSY");
     }
+
+    @Test
+    void aDatabaseThatIsAwayIs503() {
+        Refusal refusal =
+                ExceptionResponses.explain(new IllegalStateException(new SQLException("link failure", "08S01")), true);
+        assertThat(refusal.problem().status()).isEqualTo(503);
+        assertThat(refusal.problem().code()).isEqualTo("DATABASE");
+        assertThat(refusal.headers()).containsEntry("Retry-After", "5");
+    }
 }

@@ -1,0 +1,40 @@
+package com.jitrace.app.web.security;
+
+import com.jitrace.app.limit.Slots;
+
+/**
+ * Slots for requests that bring a photo or a table. Such a body is in memory while it waits for the slot of its work, so the number of bodies needs
+ * a limit of its own. Visitors have other slots than signed-in callers, and cannot keep those out.
+ */
+final class LargeBodies {
+    private static final long SMALL_BYTES_MAX = 512L << 10;
+    private static final long HEAP_BYTES_PER_CALLER = 64L << 20;
+    private static final long HEAP_BYTES_PER_VISITOR = 128L << 20;
+    private static final long WAIT_MILLIS_MAX = 10_000;
+
+    private final Slots ofCallers;
+    private final Slots ofVisitors;
+
+    LargeBodies(long heapBytes) {
+        ofCallers = new Slots("large requests", (int) Math.ceilDiv(heapBytes, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
+        ofVisitors = new Slots(
+                "large requests of visitors", (int) Math.ceilDiv(heapBytes, HEAP_BYTES_PER_VISITOR), WAIT_MILLIS_MAX);
+    }
+
+    /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.Busy}. */
+    Slots.Slot admit(RequestFacts asked, boolean signedIn) {
+        if (!isLarge(asked)) {
+            return () -> {};
+        }
+        return signedIn ? ofCallers.take() : ofVisitors.take();
+    }
+
+    private static boolean isLarge(RequestFacts asked) {
+        long limit = BodyRule.limit(asked.path(), asked.contentType());
+        // documents and videos go to a file while they come
+        if (asked.reads() || limit == BodyRule.MEDIA_BYTES_MAX) {
+            return false;
+        }
+        return asked.contentLength() < 0 ? limit > BodyRule.FORM_BYTES_MAX : asked.contentLength() > SMALL_BYTES_MAX;
+    }
+}
