@@ -7,6 +7,8 @@ import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -20,6 +22,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signs waiting statements, submits them in order and asks for their outcome. A batch is signed again only when the chain does not have it and a
  * certified block is later than the batch's last valid time: otherwise both versions could be certified. Rows become final in the projection of the
- * block feed, not here.
+ * block feed.
  */
 @ApplicationScoped
 public class OutboxSender {
@@ -61,6 +64,9 @@ public class OutboxSender {
 
     @Inject
     private WebNode node;
+
+    @Inject
+    private ReadModel model;
 
     private SendLease turn;
 
@@ -156,23 +162,40 @@ public class OutboxSender {
         if (batchId == null || bytes == null) {
             return false;
         }
-        if (row.state() == OutboxRow.State.SUBMITTED) {
-            Outcome outcome = chain.outcome(batchId);
-            if (outcome instanceof Outcome.Refused refused) {
-                refuse(organisation, row, refused.refusal());
-                return true;
-            }
-            if (!(outcome instanceof Outcome.Unknown)) {
-                return true;
-            }
-            if (chain.head().time() > row.notAfter()) {
-                change(organisation, row, (session, stored) -> stored.unsign(clock.millis()));
-                return false;
-            }
+        // read first: a batch that the chain does not have after a block of that time can never come
+        boolean expired = chain.head().time() > row.notAfter();
+        Outcome outcome = chain.outcome(batchId);
+        if (outcome instanceof Outcome.Final certified) {
+            finishIfOverlooked(organisation, row, certified.height());
+            return true;
+        } else if (outcome instanceof Outcome.Refused refused && isForGood(refused.refusal())) {
+            refuse(organisation, row, refused.refusal());
+            return true;
+        } else if (outcome instanceof Outcome.Waiting && row.state() == OutboxRow.State.SUBMITTED) {
+            return true;
+        } else if (expired && !(outcome instanceof Outcome.Waiting)) {
+            change(organisation, row, (session, stored) -> stored.unsign(clock.millis()));
+            return false;
         }
         openings.deliver(organisation, row);
         enclose(organisation, row);
         return submit(organisation, row, BatchBytes.read(bytes));
+    }
+
+    /** A batch that only came too late, as after a long stop or a restore, is signed again. */
+    private static boolean isForGood(Refusal refusal) {
+        return refusal.reason() != Reason.EXPIRED;
+    }
+
+    /** Data of the first release may hold rows that the projection has passed and that are open all the same. */
+    private void finishIfOverlooked(OrganisationId organisation, OutboxRow row, long height) {
+        if (clock.millis() > row.notAfter()) {
+            change(organisation, row, (session, stored) -> {
+                if (model.cursor(session).height() >= height) {
+                    stored.madeFinal(height, clock.millis());
+                }
+            });
+        }
     }
 
     private void enclose(OrganisationId organisation, OutboxRow row) {
@@ -189,7 +212,7 @@ public class OutboxSender {
 
     private boolean submit(OrganisationId organisation, OutboxRow row, SignedBatch batch) {
         Submission submission = chain.submit(batch);
-        if (submission instanceof Submission.Refused refused) {
+        if (submission instanceof Submission.Refused refused && isForGood(refused.refusal())) {
             refuse(organisation, row, refused.refusal());
             return true;
         }
@@ -213,7 +236,8 @@ public class OutboxSender {
 
     private void change(OrganisationId organisation, OutboxRow row, BiConsumer<Session, OutboxRow> change) {
         databases.of(organisation, session -> {
-            OutboxRow stored = session.find(OutboxRow.class, row.id());
+            // locked, because the projection may make it final at this moment
+            OutboxRow stored = session.find(OutboxRow.class, row.id(), LockModeType.PESSIMISTIC_WRITE);
             boolean open = stored.state() == OutboxRow.State.WAITING || stored.state() == OutboxRow.State.SUBMITTED;
             // the outcome belongs to the batch that was asked for; the row may have been signed again meanwhile
             if (open && Objects.equals(stored.batchId(), row.batchId())) {

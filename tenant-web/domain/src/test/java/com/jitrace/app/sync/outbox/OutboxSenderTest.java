@@ -1,0 +1,122 @@
+package com.jitrace.app.sync.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.signing.SignedBatch;
+import java.lang.reflect.Proxy;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.hibernate.Session;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An accepted statement becomes final, whatever comes between. */
+class OutboxSenderTest {
+    private static final Duration A_LONG_STOP = Duration.ofMinutes(6);
+
+    private final TestApplication application = TestApplication.running();
+    private final OutboxSender sender = application.the(OutboxSender.class);
+    private final Databases databases = application.the(Databases.class);
+    private final ChainGateway chain = application.the(ChainGateway.class);
+    private final TestOrganisation brand = TestOrganisation.brand(application, "Patient");
+
+    @BeforeEach
+    void aProductIsAccepted() {
+        ProductForm form = new ProductForm(brand.gtin(99), "Tea", "", Map.of(), List.of(), List.of(), List.of());
+        brand.as(
+                Role.BRAND_ADMIN,
+                () -> application.the(DescribingProducts.class).take(form));
+    }
+
+    @Test
+    void theLagGrowsUntilTheStatementIsFinal() {
+        sender.round(brand.id());
+        application.clock().move(Duration.ofSeconds(3));
+        assertThat(sender.lagMillis()).isEqualTo(3_000);
+
+        application.settle();
+        assertThat(sender.lagMillis()).isZero();
+    }
+
+    @Test
+    void whatWasSignedBeforeALongStopIsSignedAgain() {
+        roundWith(batch -> new Submission.Busy(1_000, "stopping"));
+        application.clock().move(A_LONG_STOP);
+        application.settle();
+        assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
+    }
+
+    @Test
+    void aRowThatBecomesFinalWhileItIsSubmittedStaysFinal() {
+        CompletableFuture<Boolean> written = new CompletableFuture<>();
+        CompletableFuture<Boolean> roundOver = new CompletableFuture<>();
+        roundWith(batch -> {
+            Thread.ofPlatform()
+                    .start(() -> databases.of(brand.id(), session -> {
+                        newest(session).madeFinal(1, 0);
+                        session.flush();
+                        written.complete(true);
+                        // the sender waits for this transaction, so only the time ends it
+                        return roundOver
+                                .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+                                .join();
+                    }));
+            written.orTimeout(1, TimeUnit.MINUTES).join();
+            return chain.submit(batch);
+        });
+        roundOver.complete(true);
+        assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
+        brand.product("Another, so that nothing waits for the next test");
+    }
+
+    @Test
+    void anOpenRowThatTheProjectionHasPassedIsFinished() {
+        application.settle();
+        databases.of(brand.id(), session -> {
+            newest(session).submitted(0);
+            return true;
+        });
+        application.clock().move(A_LONG_STOP);
+        application.settle();
+        assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
+    }
+
+    /** One round on the test's chain, in which this happens in place of a submission. */
+    private void roundWith(Function<SignedBatch, Submission> submit) {
+        ChainGateway disturbed = (ChainGateway) Proxy.newProxyInstance(
+                ChainGateway.class.getClassLoader(),
+                new Class<?>[] {ChainGateway.class},
+                (proxy, method, arguments) -> method.getName().equals("submit")
+                        ? submit.apply((SignedBatch) arguments[0])
+                        : method.invoke(chain, arguments));
+        new OutboxSender(databases, application.the(Keyring.class), disturbed, application.clock(), new SecureRandom())
+                .with(application.the(Notifications.class), application.the(WebNode.class))
+                .round(brand.id());
+    }
+
+    private OutboxRow.State state() {
+        return databases.of(brand.id(), OutboxSenderTest::newest).state();
+    }
+
+    private static OutboxRow newest(Session session) {
+        return session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
+                .setMaxResults(1)
+                .getSingleResult();
+    }
+}
