@@ -105,7 +105,7 @@ public class FollowingApplication {
         return new Invited(invitations.inviteBeside(
                 organisation(application).orElseThrow(),
                 ProposalExecution.firstAdministrator(name, application.contact()),
-                InvitingOperators.NOBODY));
+                Invitations.BY_THE_INSTALLATION));
     }
 
     private Standing standing(Application found) {

@@ -24,9 +24,6 @@ public class InvitingOperators {
     /** Sign-in name of the first operator when this server keeps no operator's key. */
     private static final String ONLY = "operator";
 
-    /** Stands for the account that made an invitation when the installation itself made it. */
-    static final String NOBODY = "0".repeat(32);
-
     private final Organisations organisations;
     private final Invitations invitations;
     private final PasswordLinks passwords;
@@ -50,7 +47,7 @@ public class InvitingOperators {
     public Map<String, String> tokens(String name, Map<String, String> before) {
         Map<String, String> tokens = new TreeMap<>();
         for (String login : expected(before)) {
-            if (invitations.isFree(login)) {
+            if (!invitations.hasAccount(login)) {
                 tokens.put(login, good(login, before).orElseGet(() -> invite(name, login)));
             }
         }
@@ -95,7 +92,8 @@ public class InvitingOperators {
         OrganisationId home = operators()
                 .orElseGet(() -> organisations.register(Organisation.Kind.OPERATOR, name, null, ""))
                 .id();
-        return invitations.invite(home, new Invitee(login, login, Set.of(Role.OPERATOR), true), NOBODY);
+        return invitations.invite(
+                home, new Invitee(login, login, Set.of(Role.OPERATOR), true), Invitations.BY_THE_INSTALLATION);
     }
 
     private Optional<Organisation> operators() {

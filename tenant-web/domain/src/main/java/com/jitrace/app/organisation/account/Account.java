@@ -109,6 +109,10 @@ public class Account {
     }
 
     void takeRoles(Set<Role> newRoles) {
+        if (roles().contains(Role.BRAND_ADMIN)) {
+            // in a brand the role alone makes an administrator
+            administrator = 0;
+        }
         roles = written(newRoles);
         version++;
     }

@@ -31,6 +31,9 @@ public class Invitations {
     /** The data shown to an invited person before choosing a password. */
     public record Welcome(String organisation, String login, String name) {}
 
+    /** Stands for the account that made an invitation when the installation itself made it. */
+    public static final String BY_THE_INSTALLATION = "0".repeat(32);
+
     static final Duration VALID = Duration.ofDays(7);
 
     private final Databases databases;
@@ -81,9 +84,23 @@ public class Invitations {
                 .list();
     }
 
-    /** Whether a sign-in name is free. */
+    /**
+     * Whether a sign-in name may be given to a person. One for which the installation invited an operator may not, also after that link has ended:
+     * its account signs with that operator's key.
+     */
     public boolean isFree(String login) {
-        return databases.control(session -> Accounts.byLogin(session, login).isEmpty());
+        return !hasAccount(login)
+                && databases.control(session -> session
+                        .createQuery("from Invitation i where i.login = :login and i.createdBy = :by", Invitation.class)
+                        .setParameter("login", login)
+                        .setParameter("by", BY_THE_INSTALLATION)
+                        .list()
+                        .stream()
+                        .noneMatch(first -> first.guest().roles().contains(Role.OPERATOR)));
+    }
+
+    public boolean hasAccount(String login) {
+        return databases.control(session -> Accounts.byLogin(session, login).isPresent());
     }
 
     /** The invitation of this link, while it is valid. */
