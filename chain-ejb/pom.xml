@@ -37,7 +37,9 @@
             <configuration>
               <finalName>chain</finalName>
               <classifier>alone</classifier>
-              <archive><manifest><mainClass>com.jitrace.chain.cli.Main</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest></archive>
+              <archive><manifest><mainClass>com.jitrace.chain.cli.Main</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest>
+                <!-- for RocksDB; newer JDKs warn at each command otherwise -->
+                <manifestEntries><Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access></manifestEntries></archive>
             </configuration>
           </execution>
           <execution>

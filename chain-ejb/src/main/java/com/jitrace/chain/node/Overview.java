@@ -81,7 +81,10 @@ final class Overview {
         if (chain.alone()) {
             return haltReason.map(why -> new Standstill.Halted(true));
         }
-        return parts.ordering().leader().isPresent() ? Optional.empty() : Optional.of(new Standstill.NobodyOrders());
+        // a node that only follows takes no part in the ordering, and cannot know its leader
+        return !chain.member() || parts.ordering().leader().isPresent()
+                ? Optional.empty()
+                : Optional.of(new Standstill.NobodyOrders());
     }
 
     private List<NetworkState.Validator> validators(ValidatorSet set, Tip tip, long now) {

@@ -2,6 +2,7 @@ package com.jitrace.chain.wiring;
 
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.epoch.EpochDocument;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.tls.NodeCertificate;
 import java.io.IOException;
@@ -31,7 +32,7 @@ public final class NewMember {
     public record Joined(Vkey vkey, int order, int peer, Optional<String> certificate) {}
 
     /**
-     * Creates a node with an unused name, its own key and the chain's genesis. A member that was alone until now gets addresses; it must be stopped.
+     * Creates a node with an unused name, its own key, the chain's genesis and its epochs. A member that was alone until now gets addresses; it must be stopped.
      *
      * @param home data folder of the new node
      * @param memberHome data folder of any node of the network
@@ -60,6 +61,10 @@ public final class NewMember {
                         ? Optional.empty()
                         : Optional.of(new ChainFolder(folder).certificate(name).certificate()));
         known.with(place).as(name).write(folder);
+        // without them it would stop at the first block of a later epoch
+        for (EpochDocument document : new ChainFolder(member).epochs(genesis).documents()) {
+            new ChainFolder(folder).install(document);
+        }
         Durable.write(folder.resolve("genesis.json.next"), genesis.canonical(), folder.resolve("genesis.json"));
         return new Joined(
                 new Vkey(name, vote.publicKey()),

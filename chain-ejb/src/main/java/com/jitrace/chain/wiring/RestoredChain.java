@@ -81,14 +81,26 @@ public final class RestoredChain {
         for (Path one : homes) {
             here.add(Network.read(one.resolve("chain")).self());
         }
-        for (Network.Place node : Network.read(home.resolve("chain")).nodes()) {
-            if (!here.contains(node.name())) {
-                throw new OthersKnowMore("the node " + node.name() + " at " + node.host()
-                        + " may have newer blocks, so this chain does not go on from a copy. Let this node join"
-                        + " again (chain.jar join). If " + node.name() + " is lost for good: chain.jar forget " + home
-                        + " " + node.name() + ", then chain.jar renew " + home);
-            }
+        List<String> others = Network.read(home.resolve("chain")).nodes().stream()
+                .map(Network.Place::name)
+                .filter(name -> !here.contains(name))
+                .toList();
+        if (!others.isEmpty()) {
+            throw new OthersKnowMore(String.join(", ", others)
+                    + " may have newer blocks, so this chain does not go on from a copy by itself.\n"
+                    + choices(others));
         }
+    }
+
+    private String choices(List<String> others) {
+        List<String> lines = new ArrayList<>(List.of(
+                "If a quorum of validators goes on elsewhere, this node joins them again:",
+                "  mkdir " + home + "/former && mv " + home + "/chain " + home + "/former",
+                "  chain.jar join " + home + " " + home + "/former",
+                "If the others only follow, as further web nodes do: stop them, remove their chain/, then"));
+        others.forEach(name -> lines.add("  chain.jar forget " + home + " " + name));
+        lines.add("  chain.jar renew " + home);
+        return String.join("\n", lines);
     }
 
     /** A backup holds the blocks once, because they are equal on all nodes. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.gateway.Standstill;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.wiring.ChainNode;
+import com.jitrace.chain.wiring.NewMember;
 import com.jitrace.chain.wiring.NewNetwork;
 import com.jitrace.chain.wiring.Settings;
 import java.io.ByteArrayOutputStream;
@@ -165,6 +167,37 @@ class CopyCommandsTest {
         assertThat(run("renew", home)).isEqualTo(2);
         assertThat(refusal).contains("v2.x.test/y", "may have newer blocks", "chain.jar forget");
         assertThat(home.resolve("chain/epochs")).doesNotExist();
+    }
+
+    @Test
+    void aFollowerJoinsARenewedChainAndCatchesUp() throws Exception {
+        Path home = folder.resolve("home");
+        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            SmallChain chain = new SmallChain(opened.node(), home);
+            chain.allowed("brand", chain.approved(World.party("brand")));
+        }
+        String lost = follower(folder.resolve("lost"), home);
+        assertThat(run("renew", home)).isEqualTo(2);
+        NewMember.forget(home, lost);
+        assertThat(run("renew", home)).as(refusal).isZero();
+
+        Path second = folder.resolve("second");
+        follower(second, home);
+        try (ChainNode first = ChainNode.open(Settings.at(home));
+                ChainNode following = ChainNode.open(Settings.at(second))) {
+            SmallChain chain = new SmallChain(first.node(), home);
+            chain.allowed("shop", chain.approved(World.party("shop")));
+            assertThat(following.node().awaitBlockAfter(first.node().head().height() - 1, 60_000))
+                    .isTrue();
+            assertThat(following.node().network().standstill())
+                    .isNotEqualTo(Optional.of(new Standstill.NobodyOrders()));
+        }
+    }
+
+    private static String follower(Path home, Path member) throws IOException {
+        NewMember.Joined joined = NewMember.join(home, member);
+        NewMember.tell(member, joined.vkey().name(), joined.order(), joined.peer());
+        return joined.vkey().name();
     }
 
     @Test

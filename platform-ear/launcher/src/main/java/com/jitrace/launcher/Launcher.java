@@ -65,8 +65,8 @@ public final class Launcher {
     private static void sayReady(Platform platform, Duration after) {
         say("ready after " + after.toMillis() / 1000.0 + " s");
         say("");
-        say("  " + platform.url() + "/           public pages");
-        say("  " + platform.url() + "/console/   sign in");
+        say("  " + platform.publicUrl() + "/           public pages");
+        say("  " + platform.publicUrl() + "/console/   sign in");
         platform.links().ifPresent(file -> say("  operators who have not come in yet find their links in " + file));
         say("");
         say("Ctrl-C stops it; everything is kept in " + platform.home());

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -183,11 +182,8 @@ final class Restoring {
             answer.done().forEach(say);
             return;
         }
-        Path former = Files.createDirectories(home.resolve("former"));
-        Files.move(home.resolve("chain"), former.resolve("chain"), StandardCopyOption.ATOMIC_MOVE);
         answer.lines().forEach(say);
-        say.accept("The chain of the backup lies in " + former + ". Before the start: chain.jar join " + home + " "
-                + former);
+        say.accept("Choose one of the two before the start; until then this node votes for nothing.");
     }
 
     private void tell(Label label) {

@@ -98,7 +98,7 @@ public record Installed(List<String> databases, int organisations, long height, 
                     + "), and the data folder " + home
                     + " has no chain. After a loss, restore a backup into an empty folder and an empty database."
                     + " For a second web node, let the folder join first: chain.jar join " + home
-                    + " <home of the first node>, which needs a chain that began with several validators");
+                    + " <home of the first node>");
         }
         if (here.isPresent() && chain.isPresent() && !here.equals(chain)) {
             throw new CannotStart(
