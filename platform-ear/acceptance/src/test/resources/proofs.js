@@ -114,7 +114,7 @@ export async function proofs(v) {
     ['a code without a GTIN', async () => [{...await whole(), gtin}, {gtin: ''}], ''],
     ['a code in small letters with hyphens', async () => [await whole(), {code: codes[2].toLowerCase().replace(/0000/g, '-oooo')}], ''],
     ['another genesis pinned', async () => [await whole(), {pinned: '0'.repeat(64)}], 'genesis:no'],
-    ['other validators in force', async () => [await whole(), {genesis: {...genesis, validators: [...genesis.validators, {name: 'w', vkey: 'w'}]}}], 'signed:no genesis:no'],
+    ['other validators in force', async () => [await whole(), {genesis: {...genesis, validators: [...genesis.validators, {name: 'w', vkey: 'w'}]}}], 'signed:none genesis:no'],
     ['a mistyped code', async () => [{state: 'MISTYPED', journey: []}, {code: codes[1].slice(0, 19) + '*', state: 'MISTYPED'}], ''],
     ['a good code called mistyped', async () => [{...await whole(), state: 'MISTYPED'}, {state: 'MISTYPED'}], 'shown:no'],
     ['an unknown code of no batch', () => absence('ZZZZZ', 'UNKNOWN', 'ZZZZZ'), ''],

@@ -11,7 +11,8 @@
     return new DataView(hash).getUint32(0) >>> (32 - bits) === 0;
   };
   const BATCH = 256;
-  for (let from = 0; ; from += BATCH) {
+  // a solution counts once, and the challenge stays the same for ten minutes
+  for (let from = Math.floor(Math.random() * 2 ** 48); ; from += BATCH) {
     const found = (await Promise.all(Array.from({ length: BATCH }, (_, i) => zeros(from + i)))).indexOf(true);
     if (found >= 0) {
       location.replace(`${address}&work=${challenge}.${from + found}`);

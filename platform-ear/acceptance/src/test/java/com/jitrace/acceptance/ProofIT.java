@@ -13,6 +13,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.WaitUntilState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -34,11 +35,15 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** The browser checks a verdict's proof: true answers pass, altered ones fail. */
 @Tag("show-page-3")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProofIT {
     private static final String NO_ED25519 = """
             const own = crypto.subtle.importKey.bind(crypto.subtle);
@@ -60,6 +65,7 @@ class ProofIT {
             """;
     private static final int GZIPPED_BYTES_MAX = 8 * 1024;
     private static final double SHOWN_WITHIN_MILLIS = 20_000;
+    private static final double WORK_MILLIS_MAX = 240_000;
 
     private static Platform platform;
     private static Playwright playwright;
@@ -315,6 +321,27 @@ class ProofIT {
         assertThat(page).contains("data-testid=\"genesis\">" + genesis + "<").doesNotContain("<script>");
         System.out.println("page-3: the verifier as served: " + gzipped.size() + " bytes gzipped, " + plain.length
                 + " plain, SHA-256 " + HexFormat.of().formatHex(hash));
+    }
+
+    /** The last test, because it uses up the free guesses of this address. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aReaderOfManyUnknownCodesPaysForEachWithNewWork() {
+        try (BrowserContext context = browser.newContext()) {
+            context.addInitScript("delete Crypto.prototype.subtle;");
+            context.setDefaultTimeout(WORK_MILLIS_MAX);
+            Page page = context.newPage();
+            page.navigate(platform.url() + "/console/signin.xhtml");
+            List<?> codes = (List<?>)
+                    page.evaluate(
+                            "import('/static/verifier.js').then(v => [...'0123456789AB'].map(s => s.padStart(19, 'Z')).map(c => c + v.check(c)))");
+            for (Object code : codes) {
+                page.navigate(
+                        platform.url() + "/c/" + code, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+                page.waitForSelector("[data-state=UNKNOWN]");
+            }
+            assertThat(page.url()).contains("&work=");
+        }
     }
 
     private static Said check(String address, Consumer<Page> prepare, String script) {
