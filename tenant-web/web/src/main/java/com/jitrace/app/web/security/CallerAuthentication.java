@@ -14,7 +14,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates requests by the password on the sign-in page, an API key or the session. It never writes an answer, because it runs before the
@@ -23,11 +22,8 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class CallerAuthentication implements HttpAuthenticationMechanism {
     private static final String BEARER = "Bearer ";
-    private @Nullable IdentityStoreHandler stores;
-    private @Nullable Sessions sessions;
-
-    /** For the CDI proxy. */
-    public CallerAuthentication() {}
+    private final IdentityStoreHandler stores;
+    private final Sessions sessions;
 
     @Inject
     CallerAuthentication(IdentityStoreHandler stores, Sessions sessions) {
@@ -41,7 +37,7 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
         if (context.isAuthenticationRequest()) {
             Optional<SignedInPrincipal> caller =
                     check(context.getAuthParameters().getCredential());
-            caller.ifPresent(c -> known(sessions).begin(request, response, c.signedIn()));
+            caller.ifPresent(c -> sessions.begin(request, response, c.signedIn()));
             return caller.map(c -> admit(c, context)).orElse(AuthenticationStatus.SEND_FAILURE);
         }
         try {
@@ -66,14 +62,13 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
             caller.ifPresent(c -> request.setAttribute(SecurityFilter.KEY_SCOPES, c.scopes()));
             return caller.map(c -> admit(c, context)).orElseGet(context::doNothing);
         }
-        return known(sessions)
-                .resume(request)
+        return sessions.resume(request)
                 .map(who -> admit(new SignedInPrincipal(who), context))
                 .orElseGet(context::doNothing);
     }
 
     private Optional<SignedInPrincipal> check(Credential credential) {
-        CredentialValidationResult result = known(stores).validate(credential);
+        CredentialValidationResult result = stores.validate(credential);
         return result.getStatus() == CredentialValidationResult.Status.VALID
                         && result.getCallerPrincipal() instanceof SignedInPrincipal caller
                 ? Optional.of(caller)
@@ -83,12 +78,5 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
     private static AuthenticationStatus admit(SignedInPrincipal caller, HttpMessageContext context) {
         return context.notifyContainerAboutLogin(
                 caller, caller.signedIn().roles().stream().map(Role::name).collect(Collectors.toSet()));
-    }
-
-    private static <T> T known(@Nullable T injected) {
-        if (injected == null) {
-            throw new IllegalStateException("used before it was injected");
-        }
-        return injected;
     }
 }
