@@ -14,8 +14,10 @@ import java.util.Optional;
  * none is found, the test fails with one line that says what to install; it is never skipped.
  */
 public final class ChromiumFinder {
+    /** The headless shell first: it is the same engine without the windows around it, and takes half the time. */
     private static final List<String> NAMES =
-            List.of("chromium", "chromium-browser", "google-chrome-stable", "google-chrome");
+            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome");
+
     private static final List<String> QUIET =
             List.of("--disable-gpu", "--disable-background-networking", "--no-first-run", "--disable-dev-shm-usage");
 
@@ -55,6 +57,6 @@ public final class ChromiumFinder {
     static Optional<Path> found() {
         return Optional.ofNullable(System.getProperty("chromium"))
                 .map(Path::of)
-                .or(() -> DebianPackage.find(NAMES, List.of("chromium", "fonts-noto-cjk")));
+                .or(() -> DebianPackage.find(NAMES, List.of("chromium-headless-shell", "fonts-noto-cjk")));
     }
 }

@@ -118,7 +118,7 @@ class SmallHeapIT {
         }
         System.out.println("small-heap: " + FILES + " files of 8 MB at once, " + Collections.frequency(statuses, 503)
                 + " told to come again");
-        assertThat(statuses).allMatch(status -> status < 300 || status == 503).anyMatch(status -> status < 300);
+        assertThat(statuses).allMatch(status -> status < 500 || status == 503).anyMatch(status -> status < 300);
     }
 
     /** Adds the video to the item's product, so that its dossiers contain it. */

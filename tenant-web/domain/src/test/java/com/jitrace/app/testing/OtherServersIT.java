@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs the tests of use cases on the newest servers of others, each as an administrator with the least rights of the manual. {@code .ci/database-server}
@@ -27,11 +29,13 @@ class OtherServersIT {
             Path.of(System.getProperty("jitrace.root", "../..")).toAbsolutePath();
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theUseCasesWorkOnMySql() throws Exception {
         workOn("mysql");
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theUseCasesWorkOnTheNewestMariaDb() throws Exception {
         workOn("mariadb");
     }
@@ -68,7 +72,8 @@ class OtherServersIT {
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         TestsInProcess.class.getName()))
                 .directory(folder.toFile())
-                .inheritIO();
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("tests.log").toFile());
         tests.environment()
                 .putAll(Map.of(
                         "JITRACE_TEST_DB_URL",
@@ -84,7 +89,11 @@ class OtherServersIT {
         Process running = tests.start();
         try {
             assertThat(running.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).isTrue();
-            assertThat(running.exitValue()).isZero();
+            List<String> said = Files.readAllLines(folder.resolve("tests.log"));
+            assertThat(running.exitValue()).as("%s", String.join("\n", said)).isZero();
+            said.stream()
+                    .filter(line -> line.contains("tests passed"))
+                    .forEach(line -> System.out.println(kind + " " + line));
         } finally {
             running.destroyForcibly();
         }

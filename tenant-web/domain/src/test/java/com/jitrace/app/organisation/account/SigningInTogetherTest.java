@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.limit.Busy;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
@@ -27,7 +28,7 @@ class SigningInTogetherTest {
     @Test
     void eachWrongTryCountsAndTheLaterOnesMustWait() throws Exception {
         String login = someone();
-        Callable<Accounts.SignIn> guess = () -> accounts.signIn(login, "a password of nobody");
+        Callable<Accounts.SignIn> guess = () -> guess(login);
         Map<Class<?>, Integer> outcomes = new HashMap<>();
         try (ExecutorService people = Executors.newFixedThreadPool(TRIES)) {
             for (Future<Accounts.SignIn> done : people.invokeAll(Collections.nCopies(TRIES, guess))) {
@@ -64,6 +65,15 @@ class SigningInTogetherTest {
         assertThat(FullSlots.holdUp(Passwords.SLOTS, () -> Passwords.hash(password, new Random(2))))
                 .startsWith("$argon2id$");
         assertThat(Passwords.SLOTS.count()).isLessThanOrEqualTo(4);
+    }
+
+    /** On a slow machine a try is told that the server is busy; it does not count, and comes again. */
+    private Accounts.SignIn guess(String login) {
+        try {
+            return accounts.signIn(login, "a password of nobody");
+        } catch (Busy busy) {
+            return guess(login);
+        }
     }
 
     private String someone() {
