@@ -141,6 +141,8 @@ public final class MicroServer implements AutoCloseable {
             // With fewer than two threads the JDK starts a new thread for each step of a CompletableFuture.
             options.add("-Djava.util.concurrent.ForkJoinPool.common.parallelism="
                     + Math.max(2, Runtime.getRuntime().availableProcessors() - 1));
+            // With several threads the server's boot now and then ends in a deadlock of its service locator.
+            options.add("-Dorg.glassfish.maxStartupThreads=1");
             options.addAll(order.application().jvmOptions());
             options.addAll(List.of(
                     "-Xms128m",
