@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.text.Language;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -46,7 +47,7 @@ public class CapturingVerdicts {
         ProvableVerdict answer = verifying.verifyToProve(gtin, serial, region);
         Verdict verdict = answer.verdict();
         JsonObject proved = VerdictJson.of(verdict, proof(answer), language);
-        byte[] bundle = Bundle.of(gtin.orElse(""), proving.genesis(), proving.succession(), proved);
+        byte[] bundle = Bundle.of(gtin.orElse(""), proving.genesis(), succession(), proved);
         return new Fixed(
                 verdict.state().name(), new Answered(language.tag(), GivenAnswer.inAllLanguages(verdict), bundle));
     }
@@ -58,6 +59,16 @@ public class CapturingVerdicts {
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "an answer to a report is kept without its proof", e);
             return Optional.empty();
+        }
+    }
+
+    /** Without it the signatures of later validators read as "not checked". */
+    private byte[] succession() {
+        try {
+            return proving.succession();
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "an answer to a report is kept without the changes of validators", e);
+            return CanonicalJson.EMPTY.canonical();
         }
     }
 }
