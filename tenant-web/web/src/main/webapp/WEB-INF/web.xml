@@ -9,7 +9,9 @@
   <context-param><param-name>com.sun.faces.numberOfViewsInSession</param-name><param-value>15</param-value></context-param>
   <context-param><param-name>com.sun.faces.numberOfLogicalViews</param-name><param-value>15</param-value></context-param>
   <context-param><param-name>com.sun.faces.sendPoweredByHeader</param-name><param-value>false</param-value></context-param>
-  <context-param><param-name>primefaces.THEME</param-name><param-value>saga</param-value></context-param>
+  <context-param><param-name>primefaces.THEME</param-name><param-value>none</param-value></context-param>
+  <context-param><param-name>primefaces.PRIME_ICONS</param-name><param-value>false</param-value></context-param>
+  <context-param><param-name>jakarta.faces.FACELETS_LIBRARIES</param-name><param-value>/WEB-INF/console/tags/jitrace.taglib.xml</param-value></context-param>
   <context-param><param-name>primefaces.CSP</param-name><param-value>true</param-value></context-param>
   <context-param><param-name>primefaces.MOVE_SCRIPTS_TO_BOTTOM</param-name><param-value>true</param-value></context-param>
   <context-param><param-name>primefaces.UPLOADER</param-name><param-value>native</param-value></context-param>

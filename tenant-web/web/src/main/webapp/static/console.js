@@ -13,7 +13,10 @@
     input.after(list);
     input.setAttribute('list', list.id);
     let later = 0;
+    const city = input.closest('.fields')?.querySelector('input[data-city]');
     input.addEventListener('input', () => {
+      // the city that was filled in belongs to the region that was filled in
+      if (city && input.defaultValue && city.value === city.defaultValue) city.value = '';
       clearTimeout(later);
       later = setTimeout(() => propose(input, list), WAIT_MILLIS);
     });
@@ -34,6 +37,7 @@
   const sent = new WeakSet();
   document.addEventListener('submit', event => {
     const form = event.target;
+    if (form.method === 'get' || event.defaultPrevented) return;
     if (sent.has(form)) return event.preventDefault();
     sent.add(form);
     setTimeout(() => sent.delete(form), SENT_MILLIS);

@@ -22,7 +22,7 @@
     if (!navigator.clipboard) return;
     const button = document.createElement('button');
     button.type = 'button';
-    button.className = 'plain copy';
+    button.className = 'ui-button quiet tiny copy';
     button.textContent = text.dataset.copy;
     button.setAttribute('aria-label', `${text.dataset.copy}: ${text.textContent}`);
     button.addEventListener('click', () =>

@@ -17,7 +17,7 @@ const SCANS_AT_ONCE = 100;
 const ROWS = 30;
 const SIGNS = { ACCEPT: '✓', QUARANTINE: '!', REJECT: '✗', MEASURE: '?' };
 
-const main = document.querySelector('main[data-gate]');
+const main = document.querySelector('[data-gate]');
 const gate = main && main.dataset.gate;
 const form = document.getElementById('f');
 if (gate && form) start();
@@ -180,7 +180,7 @@ function start() {
         const line = row(scan, scan, standing);
         if (scan.standing === 'REFUSED' || scan.reasons.some(reason => reason.code === 'ACCEPTED_OFFLINE')) line.classList.add('alarm');
         if (scan.decision === 'ACCEPT') {
-          const aside = element('button', words['put-aside'], 'plain');
+          const aside = element('button', words['put-aside'], 'ui-button quiet tiny');
           aside.type = 'button';
           aside.addEventListener('click', () => askWhy(scan));
           line.append(' ', aside);

@@ -15,6 +15,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -107,6 +112,29 @@ final class DemoSite implements Site, AutoCloseable {
             throw new AssertionError("this test needs a product of its own: leave jitrace.test.url away");
         }
         return platform;
+    }
+
+    /** The database of the brand that has this product, for tests that need more rows than the chain takes in their time. */
+    Connection databaseWithProduct(String id) throws SQLException {
+        var server = started().database();
+        Connection connection = DriverManager.getConnection(
+                server.url(),
+                server.administrator().user(),
+                server.administrator().password());
+        try (Statement schemas = connection.createStatement();
+                Statement products = connection.createStatement();
+                ResultSet all = schemas.executeQuery(
+                        "SELECT table_schema FROM information_schema.tables WHERE table_name = 'product'")) {
+            while (all.next()) {
+                if (products.executeQuery("SELECT 1 FROM " + all.getString(1) + ".product WHERE id = '" + id + "'")
+                        .next()) {
+                    connection.setCatalog(all.getString(1));
+                    return connection;
+                }
+            }
+        }
+        connection.close();
+        throw new AssertionError("no database has the product " + id);
     }
 
     @Override

@@ -24,6 +24,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Desk implements AutoCloseable {
     private static final Path SHOTS = Path.of("target/screenshots");
     private static final double FINAL_MILLIS = 60_000;
+    /** What a person clicks next to get an element in sight, as a selector; "" when it is in sight. */
+    private static final String WAY_TO = """
+            element => {
+              if (document.querySelector('dialog[open]')?.contains(element) === false) return 'dialog[open] [data-closes]';
+              const dialog = element.closest('dialog:not([open])');
+              if (dialog) return `[data-opens="${dialog.id}"]`;
+              const folded = !element.closest('summary') && element.closest('details:not([open])');
+              if (folded) return `:nth-match(summary, ${[...document.querySelectorAll('details')].indexOf(folded) + 1})`;
+              const ofAct = element.closest('[data-for]');
+              if (!ofAct || ofAct.checkVisibility()) return '';
+              return `#${ofAct.closest('form').id} [name=act][value=${ofAct.dataset.for.split(' ')[0]}]`;
+            }""";
+
+    private static final int CLICKS_TO_SIGHT_MAX = 4;
+
     private final Site site;
     private final BrowserContext context;
     private final Page page;
@@ -90,25 +105,58 @@ final class Desk implements AutoCloseable {
                 .collect(java.util.stream.Collectors.joining("; "));
     }
 
+    /** Goes to a page by the menu and the links under the title. */
     Desk open(String name) {
+        Locator tab = page.getByTestId("tab-" + name);
+        page.waitForLoadState();
+        if (tab.count() == 0) {
+            click(page.locator("[data-pages~=" + name + "]"));
+            if (page.url().endsWith("/" + name + ".xhtml")) {
+                return this;
+            }
+        }
+        return click(tab);
+    }
+
+    /** The element, after opening the dialog or the fold that it is in, or choosing the act that it belongs to. */
+    Locator inSight(Locator element) {
+        page.waitForLoadState();
+        for (int clicks = 0; clicks < CLICKS_TO_SIGHT_MAX; clicks++) {
+            String next = String.valueOf(element.evaluate(WAY_TO));
+            if (next.isEmpty()) {
+                break;
+            }
+            CLICKS.incrementAndGet();
+            page.locator(next).click();
+        }
+        return element;
+    }
+
+    Desk tick(String label) {
         CLICKS.incrementAndGet();
-        page.getByTestId("nav-" + name).click();
+        inSight(page.getByLabel(label, new Page.GetByLabelOptions().setExact(true)))
+                .check();
         return this;
     }
 
+    /** Opens an order from the list of codes. */
+    Desk openOrder(String batch) {
+        return open("codes").click(page.getByLabel("Labels and release: " + batch));
+    }
+
     Desk fill(String id, String text) {
-        page.getByTestId(id).fill(text);
+        inSight(page.getByTestId(id)).fill(text);
         return this;
     }
 
     Desk choose(String id, String value) {
-        page.getByTestId(id).selectOption(value);
+        inSight(page.getByTestId(id)).selectOption(value);
         return this;
     }
 
     /** Selects an option by its visible label. */
     Desk chooseLabel(String id, String label) {
-        page.getByTestId(id).selectOption(new com.microsoft.playwright.options.SelectOption().setLabel(label));
+        inSight(page.getByTestId(id)).selectOption(new com.microsoft.playwright.options.SelectOption().setLabel(label));
         return this;
     }
 
@@ -117,25 +165,24 @@ final class Desk implements AutoCloseable {
     }
 
     Desk upload(String id, FilePayload file) {
-        page.getByTestId(id).setInputFiles(file);
+        inSight(page.getByTestId(id)).setInputFiles(file);
         return this;
     }
 
     Desk click(String id) {
+        return click(page.getByTestId(id));
+    }
+
+    Desk click(Locator elements) {
         CLICKS.incrementAndGet();
-        page.getByTestId(id).first().click();
+        inSight(elements.first()).click();
+        page.waitForLoadState();
         return this;
     }
 
     /** Clicks on the to-do of the home page that contains these words. */
     Desk follow(String words) {
-        open("home");
-        CLICKS.incrementAndGet();
-        page.getByTestId("todo")
-                .filter(new Locator.FilterOptions().setHasText(words))
-                .first()
-                .click();
-        return this;
+        return open("home").click(page.getByTestId("todo").filter(new Locator.FilterOptions().setHasText(words)));
     }
 
     Desk isTold(String words) {
@@ -150,6 +197,7 @@ final class Desk implements AutoCloseable {
 
     /** Waits, on a page that refreshes itself, until the newest submission (or batch) is final. */
     Desk untilFinal(String id) {
+        page.mouse().move(0, 0); // nothing is renewed below the pointer
         assertThat(page.getByTestId(id).first())
                 .hasAttribute(
                         "data-state", "final", new LocatorAssertions.HasAttributeOptions().setTimeout(FINAL_MILLIS));
@@ -186,15 +234,17 @@ final class Desk implements AutoCloseable {
 
     static void shoot(Page page, String name) {
         page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(SHOTS.resolve(name + ".png")));
+        assertThat(violations(page)).as("accessibility of " + name).isEmpty();
+    }
+
+    static List<String> violations(Page page) {
         List<Rule> violations = new AxeBuilder(page)
                 .withTags(List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"))
                 .analyze()
                 .getViolations();
-        assertThat(violations.stream()
-                        .map(rule -> rule.getId() + " " + rule.getNodes().get(0).getHtml())
-                        .toList())
-                .as("accessibility of " + name)
-                .isEmpty();
+        return violations.stream()
+                .map(rule -> rule.getId() + " " + rule.getNodes().get(0).getHtml())
+                .toList();
     }
 
     @Override

@@ -29,6 +29,7 @@ class GuidePicturesIT {
     private record Shot(String picture, String role, String page) {}
 
     private static final List<Shot> SHOTS = List.of(
+            new Shot("brand-overview", "brand-admin", "home"),
             new Shot("brand-products", "brand-admin", "products"),
             new Shot("brand-codes", "brand-admin", "codes"),
             new Shot("brand-goods", "brand-admin", "goods"),

@@ -106,8 +106,7 @@ class MainJobIT {
 
     /** The list of codes needs two users: one asks for it, another one approves, and the link works once. */
     private static List<String[]> codesByTwo(Desk brand, String batch) {
-        brand.open("codes")
-                .choose("range-batch", batch)
+        brand.openOrder(batch)
                 .click("export-ask")
                 .isTold("You asked for 1,000 of 1,000 codes. Your request waits for the decision of another"
                         + " administrator");
@@ -146,7 +145,11 @@ class MainJobIT {
     private static void receiveAndSell(Desk distributor, String batch, String code) {
         distributor.open("goods").shown("console-incoming");
         record(distributor, batch, 0, 99, "DE-HH", "receive", "100 items are recorded as received");
-        distributor.fill("codes", code).click("sell").isRefused("Choose the region of the sale.");
+        distributor
+                .fill("codes", code)
+                .fill("goods-region", "")
+                .click("sell")
+                .isRefused("Choose the region of the sale.");
         distributor
                 .fill("codes", code)
                 .fill("goods-region", "DE-HH")
@@ -184,7 +187,7 @@ class MainJobIT {
         try (Desk brand = Desk.signIn(site, browser, "brand-admin")) {
             Page page = brand.page();
             brand.open("codes");
-            page.getByTestId("product").selectOption(new SelectOption().setIndex(1));
+            brand.inSight(page.getByTestId("product")).selectOption(new SelectOption().setIndex(1));
             brand.fill("count", "24").click("order").isTold("24 codes of batch").untilFinal("batch-state");
             String batch = page.getByTestId("batch").first().innerText();
             brand.open("goods").inBoth("console-goods-pack");
@@ -218,6 +221,7 @@ class MainJobIT {
     private static void recall(Desk brand, String batch) {
         brand.open("recalls")
                 .choose("recall-batch", batch)
+                .click("simulate")
                 .fill("reason", "The cork may leak")
                 .fill("remedy", "Bring the bottle back to the shop")
                 .fill("confirmation", "WRONG")
@@ -228,7 +232,7 @@ class MainJobIT {
                 .containsPattern("Items in all\\s+1,000")
                 .containsPattern("Sold\\s+1\\s")
                 .containsPattern("Hamburg, Germany\\s+1\\s")
-                .containsPattern("Nordlicht Handel\\s+99\\s");
+                .containsPattern("Nordlicht Handel\\s+99\\b");
         brand.fill("confirmation", batch).click("recall").isTold("Another administrator can now approve the recall.");
         try (Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
             assertThat(second.page().getByTestId("todo").first().innerText())
@@ -252,7 +256,7 @@ class MainJobIT {
             page.context().grantPermissions(List.of("geolocation"));
             page.context().setGeolocation(new Geolocation(53.551, 9.993));
             brand.open("goods");
-            page.getByTestId("goods-region").pressSequentially("bavar");
+            brand.inSight(page.getByTestId("goods-region")).pressSequentially("bavar");
             // the first question also loads the list of places
             PlaywrightAssertions.assertThat(page.locator("datalist option[value='DE-BY · Bavaria, Germany']"))
                     .hasCount(1, new LocatorAssertions.HasCountOptions().setTimeout(PLACES_READ_MILLIS_MAX));
@@ -301,7 +305,7 @@ class MainJobIT {
     void theConsoleReadsInChineseToo() {
         try (Desk brand = Desk.signIn(site, browser, "brand-admin")) {
             brand.click("language").shown("console-home-zh");
-            assertThat(brand.page().locator("h1").innerText()).isEqualTo("待办事项");
+            assertThat(brand.page().locator("h1").innerText()).isEqualTo("概览");
             brand.open("recalls");
             assertThat(brand.page().locator("h1").innerText()).isEqualTo("召回");
         }
@@ -344,8 +348,11 @@ class MainJobIT {
             page.getByTestId("password").fill(site.password("brand-user"));
             page.getByTestId("sign-in").click();
             page.getByTestId("nav-codes").click();
+            page.getByTestId("opens-order").click();
             page.getByTestId("order").click();
             assertThat(page.getByTestId("errors").innerText()).contains("There is no such product.");
+            page.locator("dialog[open] [data-closes]").click();
+            page.getByTestId("account-menu").click();
             page.getByTestId("sign-out").click();
             assertThat(page.url()).endsWith("/console/signin.xhtml");
         }

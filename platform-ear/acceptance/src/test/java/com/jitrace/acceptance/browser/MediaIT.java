@@ -136,7 +136,7 @@ class MediaIT {
                         .setJavaScriptEnabled(false)
                         .setLocale("en"))) {
             desk.page()
-                    .navigate(site.url() + "/console/product.xhtml?id="
+                    .navigate(site.url() + "/console/product.xhtml?tab=change&id="
                             + product().get("id").getAsString());
             for (FilePayload one : List.of(
                     new FilePayload("photo.jpg", "image/jpeg", Uploads.html()),
@@ -380,7 +380,7 @@ class MediaIT {
         try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
             JsonObject product = product();
             desk.page()
-                    .navigate(site.url() + "/console/product.xhtml?id="
+                    .navigate(site.url() + "/console/product.xhtml?tab=change&id="
                             + product.get("id").getAsString());
             int before = desk.page().getByTestId("file").count();
             desk.page()
@@ -409,7 +409,7 @@ class MediaIT {
             brand.settle();
             assertThat(product().getAsJsonArray("media").toString()).contains("Care of the bottle", "application/pdf");
             desk.page()
-                    .navigate(site.url() + "/console/product.xhtml?id="
+                    .navigate(site.url() + "/console/product.xhtml?tab=change&id="
                             + product.get("id").getAsString());
             desk.inBoth("product-files");
             desk.page().getByTestId("remove-file").nth(before).click();

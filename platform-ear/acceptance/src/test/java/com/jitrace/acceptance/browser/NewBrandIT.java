@@ -196,7 +196,8 @@ class NewBrandIT {
         mei.open("goods").untilFinal("submission");
         mei.open("products").click("product");
         assertThat(page.getByTestId("version").first()).hasText("1");
-        mei.fill("product-description", "Cabernet from the eastern foot of the mountain, 14 months in oak.")
+        mei.click("change-product")
+                .fill("product-description", "Cabernet from the eastern foot of the mountain, 14 months in oak.")
                 .click("save-product")
                 .isTold("the new version is on its way to the chain");
         mei.open("goods").untilFinal("submission");
@@ -251,7 +252,7 @@ class NewBrandIT {
                 .isTrue();
         mei.click("authorise").isRefused("Choose a partner");
         mei.chooseLabel("partner", "Nordlicht Handel").fill("days", "30");
-        mei.page().getByTestId("countries").selectOption("DE");
+        mei.tick("Germany");
         mei.click("authorise").isTold("on its way to the chain");
         assertThat(Deadline.await(FINAL_WITHIN, () -> {
                     mei.open("partners");
@@ -263,10 +264,7 @@ class NewBrandIT {
 
     /** The list of codes needs two users: one asks for it, another one approves, and the link works once. */
     private static List<String[]> codesByTwo(Desk mei, String batch) {
-        mei.open("codes")
-                .choose("range-batch", batch)
-                .click("export-ask")
-                .isTold("Your request waits for the decision of another administrator");
+        mei.openOrder(batch).click("export-ask").isTold("Your request waits for the decision of another administrator");
         approveAsWei("Export 10,000 of 10,000 codes of batch " + batch, true);
         Page page = mei.open("codes").page();
         assertThat(page.getByTestId("export-state").first())
@@ -346,7 +344,11 @@ class NewBrandIT {
                     .isTold("1,000 items are recorded as received")
                     .untilFinal("submission")
                     .inBoth("console-received");
-            distributor.fill("codes", code).click("sell").isRefused("Choose the region of the sale.");
+            distributor
+                    .fill("codes", code)
+                    .fill("goods-region", "")
+                    .click("sell")
+                    .isRefused("Choose the region of the sale.");
             distributor
                     .fill("codes", code)
                     .fill("city", "Hamburg")
@@ -372,6 +374,7 @@ class NewBrandIT {
     private static void recall(Desk mei, String batch) {
         mei.open("recalls").inBoth("console-recalls-none");
         mei.choose("recall-batch", batch)
+                .click("simulate")
                 .fill("reason", "The cork may leak")
                 .fill("remedy", "Bring the bottle back to the shop")
                 .fill("confirmation", "WRONG")
@@ -381,7 +384,7 @@ class NewBrandIT {
                 .containsPattern("Items in all\\s+10,000")
                 .containsPattern("Sold\\s+1\\s")
                 .containsPattern("Hamburg, Germany\\s+1\\s")
-                .containsPattern("Nordlicht Handel\\s+999\\s");
+                .containsPattern("Nordlicht Handel\\s+999\\b");
         mei.fill("confirmation", batch).click("recall").isTold("Another administrator can now approve the recall.");
         approveAsWei("Recall " + batch + ". Items: 10,000. What is wrong: The cork may leak.", false);
         mei.open("goods").untilFinal("submission");

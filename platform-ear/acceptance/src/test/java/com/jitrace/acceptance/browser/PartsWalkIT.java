@@ -120,7 +120,8 @@ class PartsWalkIT {
         ref = desk.page().getByTestId("draw-ref").first().innerText();
         Makers.untilThere(supplier, ref);
         desk.open("supplies").shown("walk-supplies");
-        shafts = desk.download("fetch")
+        shafts = desk.click("to-list")
+                .download("fetch")
                 .lines()
                 .skip(1)
                 .map(row -> row.split(",", -1))
@@ -154,7 +155,7 @@ class PartsWalkIT {
 
     private static void theSupplierShips(Desk desk) {
         desk.open("supplies")
-                .fill("ship-batch", ref)
+                .choose("ship-batch", ref)
                 .fill("ship-last", String.valueOf(KEPT))
                 .fill("goods-region", FAR_AWAY)
                 .click("ship")
@@ -269,11 +270,23 @@ class PartsWalkIT {
         GateDesk.measure(page, "10.0", "60", "plastic");
         GateDesk.answered(page, "REJECT", "It is not the part that was specified.");
         clerk.shown("walk-gate-specification");
+        try (Desk desk = Desk.signIn(site, browser, "supplier")) {
+            Page answers = desk.follow("not accepted at the gate")
+                    .shown("walk-gate-answers")
+                    .page();
+            assertThat(answers.locator("tr:has-text('outside its tolerance')"))
+                    .containsText(ref + " no. " + (TOO_LONG + 1));
+            assertThat(answers.locator("tr:has-text('Accepted') td.num").allInnerTexts().stream()
+                            .mapToInt(Integer::parseInt)
+                            .sum())
+                    .isEqualTo(BUILT_IN.size());
+            assertThat(answers.locator("main").innerText())
+                    .doesNotContain("fell down", "is in already", "No gate expects");
+        }
     }
 
     private static Page atGate(Desk clerk, String name) {
-        // the gate's page fills the screen and has no navigation
-        clerk.page().navigate(site.url() + "/console/receive.xhtml");
+        clerk.open("receive");
         clerk.page()
                 .getByTestId("gate")
                 .filter(new Locator.FilterOptions().setHasText(name))

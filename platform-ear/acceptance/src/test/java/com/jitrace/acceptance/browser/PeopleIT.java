@@ -411,7 +411,7 @@ class PeopleIT {
             brand.click("show-partners").isTold("Saved.");
             assertThat(brand.page().getByTestId("sight").first()).hasText("Nordlicht Handel → Sudlicht Handel");
             brand.chooseLabel("partner", "Sudlicht Handel").fill("days", "30");
-            brand.page().getByTestId("countries").selectOption("DE");
+            brand.tick("Germany");
             brand.click("authorise").isTold("on its way to the chain");
             assertThat(Deadline.await(FINAL_WITHIN, () -> {
                         brand.open("partners");
@@ -432,16 +432,9 @@ class PeopleIT {
     }
 
     private static void revoke(Desk brand) {
-        brand.page()
-                .getByTestId("chosen")
-                .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(2));
-        String line =
-                brand.page().getByTestId("chosen").locator("option:checked").innerText();
+        brand.click(brand.page().getByLabel("Revoke: Sudlicht Handel"));
         brand.fill("typed", "somebody else").click("revoke").isRefused("Nothing was revoked");
-        brand.page()
-                .getByTestId("chosen")
-                .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(2));
-        brand.fill("typed", line.split(" · ")[0]).click("revoke").isTold("The revocation is on its way");
+        brand.fill("typed", "Sudlicht Handel").click("revoke").isTold("The revocation is on its way");
     }
 
     /** The submission of an order, once its job has sent it. */

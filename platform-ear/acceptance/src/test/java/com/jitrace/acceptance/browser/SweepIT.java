@@ -146,12 +146,20 @@ class SweepIT {
     @Test
     void aPageWithAnothersIdIsThePageWithOneThatNobodyHas() {
         Map<String, Kind> pages = Map.of(
-                "/console/product.xhtml?id=", Kind.PRODUCT,
-                "/console/picture?hash=", Kind.PICTURE,
-                "/console/reports.xhtml?id=", Kind.REPORT,
-                "/console/qualitynotice.xhtml?id=", Kind.NOTICE,
-                "/console/item.xhtml?code=", Kind.CODE,
-                "/console/item.xhtml?lang=en&code=", Kind.UNIT);
+                "/console/product.xhtml?id=",
+                Kind.PRODUCT,
+                "/console/search.xhtml?q=",
+                Kind.BATCH,
+                "/console/picture?hash=",
+                Kind.PICTURE,
+                "/console/reports.xhtml?id=",
+                Kind.REPORT,
+                "/console/qualitynotice.xhtml?id=",
+                Kind.NOTICE,
+                "/console/item.xhtml?code=",
+                Kind.CODE,
+                "/console/item.xhtml?lang=en&code=",
+                Kind.UNIT);
         int pairs = 0;
         for (String role : List.of("brand-admin", "brand-user", "auditor", "distributor", "operator")) {
             try (Desk desk = Desk.signIn(site, browser, role)) {

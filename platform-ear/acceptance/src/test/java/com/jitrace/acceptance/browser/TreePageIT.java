@@ -7,12 +7,9 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +49,12 @@ class TreePageIT {
         parts = ordered(brand, 0);
         String assemblies = ordered(brand, 1);
         finished = ordered(brand, 2);
-        fill(assemblies);
+        fill(
+                brand.get("/api/v1/batches/" + parts)
+                        .getAsJsonObject()
+                        .get("product")
+                        .getAsString(),
+                assemblies);
     }
 
     @AfterAll
@@ -76,14 +78,11 @@ class TreePageIT {
     }
 
     /** Each part of the delivery is in an assembly, and each assembly in a finished item; all other rows only fill the table. */
-    private static void fill(String assemblies) throws SQLException {
-        var server = site.started().database();
-        try (Connection connection = DriverManager.getConnection(
-                        server.url(),
-                        server.administrator().user(),
-                        server.administrator().password());
+    private static void fill(String product, String assemblies) throws SQLException {
+
+        try (Connection connection = site.databaseWithProduct(product);
                 Statement statement = connection.createStatement()) {
-            statement.execute("USE " + databaseOf(statement, parts));
+
             statement.executeUpdate(related("10000000, '" + FILLER + "', 0, 0, '" + FILLER + "', 0"));
             for (long rows = 1; rows < RELATIONS; rows *= 2) {
                 statement.executeUpdate(related("leaf_index + " + rows + ", part_ref, part_first + " + rows
@@ -106,24 +105,6 @@ class TreePageIT {
     private static String related(String rows) {
         return "INSERT INTO rm_part (in_leaf, leaf_index, part_ref, part_first, part_last, parent_ref, parent_index)"
                 + " SELECT 1, " + rows;
-    }
-
-    private static String databaseOf(Statement statement, String ref) throws SQLException {
-        List<String> all = new ArrayList<>();
-        var tables = statement.executeQuery(
-                "SELECT table_schema FROM information_schema.tables WHERE table_name = 'rm_run'");
-        while (tables.next()) {
-            all.add(tables.getString(1));
-        }
-        for (String database : all) {
-            try (var found =
-                    statement.executeQuery("SELECT 1 FROM " + database + ".rm_run WHERE ref = '" + ref + "' LIMIT 1")) {
-                if (found.next()) {
-                    return database;
-                }
-            }
-        }
-        throw new AssertionError("no read model has the batch " + ref + ": " + all);
     }
 
     @Test

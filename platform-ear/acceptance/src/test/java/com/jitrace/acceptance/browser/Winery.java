@@ -7,6 +7,7 @@ import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.FilePayload;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -36,6 +37,10 @@ final class Winery implements AutoCloseable {
 
     void invitesAColleague() {
         assertThat(mei.page().getByTestId("tenant")).hasText("Helan Estate");
+        assertThat(mei.page().getByTestId("first-steps").locator("li")).hasCount(3);
+        mei.shown("day-first-steps").click("first-example").click("keep-draft").isTold("The draft is saved.");
+        mei.open("products").click("discard").isTold("thrown away");
+        assertThat(mei.page().getByTestId("product")).hasCount(0);
         mei.open("team").fill("login", "wei@helan").fill("name", "Wei Chen");
         mei.page().locator("#i\\:roles").getByLabel("brand administrator").check();
         mei.click("invite");
@@ -64,13 +69,16 @@ final class Winery implements AutoCloseable {
     /** Orders codes; the list for the printer needs the approval of a second user. */
     void ordersCodes() {
         mei.open("goods").untilFinal("submission").open("codes");
-        mei.page().getByTestId("product").selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(1));
+        mei.inSight(mei.page().getByTestId("product"))
+                .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(1));
         mei.fill("count", String.valueOf(CODES)).click("order").untilFinal("batch-state");
         batch = mei.page().getByTestId("batch").first().innerText();
-        mei.open("codes").choose("range-batch", batch).click("export-ask").isTold("another administrator");
+        mei.openOrder(batch).click("export-ask").isTold("another administrator");
         approve();
         mei.open("codes");
-        assertThat(mei.page().getByTestId("export-state").first()).hasAttribute("data-state", "done");
+        assertThat(mei.page().getByTestId("export-state").first())
+                .hasAttribute("data-state", "done", new LocatorAssertions.HasAttributeOptions().setTimeout((double)
+                                FINAL_WITHIN.toMillis()));
         codes = mei.click("export-link")
                 .download("export-download")
                 .lines()
@@ -113,7 +121,7 @@ final class Winery implements AutoCloseable {
                     return mei.page().getByTestId("partner").count() > 0;
                 }))
                 .isTrue();
-        mei.chooseLabel("partner", "Handel am Fleet").choose("countries", "DE").click("authorise");
+        mei.chooseLabel("partner", "Handel am Fleet").tick("Germany").click("authorise");
         mei.isTold("on its way to the chain");
         assertThat(Deadline.await(FINAL_WITHIN, () -> {
                     mei.open("partners");
@@ -158,7 +166,7 @@ final class Winery implements AutoCloseable {
 
     private void awaitAtDeliveries(String what) {
         assertThat(Deadline.await(FINAL_WITHIN, () -> {
-                    mei.open("goods").click("to-incoming");
+                    mei.open("incoming");
                     return mei.page().getByTestId(what).count() > 0;
                 }))
                 .as("the deliveries page comes to show " + what)
@@ -172,7 +180,7 @@ final class Winery implements AutoCloseable {
     }
 
     void recallsTheLot() {
-        mei.open("recalls").fill("recall-lot", LOT).fill("reason", "The cork may leak");
+        mei.open("recalls").fill("recall-lot", LOT).click("simulate").fill("reason", "The cork may leak");
         mei.fill("remedy", "Bring the bottle back to the shop").fill("confirmation", LOT);
         mei.click("recall").isTold("Another administrator can now approve the recall.");
         approve();

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
@@ -63,16 +65,34 @@ public final class Cities {
 
     private static final class Loaded {
         private static final List<Entry> ALL = load();
+        private static final Map<String, Point> CENTRES = ALL.stream()
+                .filter(e -> !e.city().region().isEmpty())
+                .collect(Collectors.groupingBy(
+                        e -> e.city().region(),
+                        Collectors.teeing(
+                                Collectors.averagingDouble(Entry::latitude),
+                                Collectors.averagingDouble(Entry::longitude),
+                                Point::new)));
     }
 
     /** Cities with this name, or else those whose names begin with it; accents and case are ignored. */
     public static List<City> named(String typed) {
-        String wanted = EditDistance.fold(typed).replaceFirst("(?<=..)市$", "");
+        String wanted = folded(typed);
         if (wanted.isEmpty()) {
             return List.of();
         }
-        List<City> exact = matching(Loaded.ALL.stream().filter(e -> e.is(wanted)));
+        List<City> exact = called(typed);
         return exact.isEmpty() ? matching(Loaded.ALL.stream().filter(e -> e.beginsWith(wanted))) : exact;
+    }
+
+    /** Cities with this whole name. */
+    public static List<City> called(String typed) {
+        String wanted = folded(typed);
+        return matching(Loaded.ALL.stream().filter(e -> e.is(wanted)));
+    }
+
+    private static String folded(String typed) {
+        return EditDistance.fold(typed).replaceFirst("(?<=..)市$", "");
     }
 
     private static List<City> matching(Stream<Entry> entries) {
@@ -89,14 +109,7 @@ public final class Cities {
 
     /** The average position of a region's cities; empty for a region without one. */
     public static Optional<Point> centre(String region) {
-        List<Entry> within = Loaded.ALL.stream()
-                .filter(e -> e.city().region().equals(region))
-                .toList();
-        return within.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Point(
-                        within.stream().mapToDouble(Entry::latitude).average().orElseThrow(),
-                        within.stream().mapToDouble(Entry::longitude).average().orElseThrow()));
+        return Optional.ofNullable(Loaded.CENTRES.get(region));
     }
 
     /** For each region, the cells of a quarter of a degree in which it has cities: row·1440 + column, counted from the south-west, ascending. */

@@ -9,7 +9,11 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Lets a brand choose which of its partners can see which others as addressees. */
 @ApplicationScoped
@@ -45,8 +49,20 @@ public class ShowingPartners {
         });
     }
 
-    /** The parties that this partner can see. */
-    public Set<String> shown(String partyId) {
-        return databases.of(user.required().organisation(), session -> partners.seen(session, partyId));
+    /** For each partner that sees others, their names; both sorted by name. */
+    public Map<String, List<String>> allShown() {
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> session.createQuery(
+                                        "select p.name, o.name from VisiblePartner v, Partner p, Partner o where p.partyId = v.id.partyId"
+                                                + " and o.partyId = v.id.seesPartyId order by p.name, o.name",
+                                        Object[].class)
+                                .list())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        pair -> (String) pair[0],
+                        LinkedHashMap::new,
+                        Collectors.mapping(pair -> (String) pair[1], Collectors.toList())));
     }
 }

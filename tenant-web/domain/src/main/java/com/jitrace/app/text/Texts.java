@@ -11,7 +11,17 @@ import java.util.ResourceBundle;
 /** The product's texts in one language, from one file for each area and language in {@code texts/}. A key is in one area only. */
 public final class Texts {
     static final List<String> AREAS = List.of(
-            "catalogue", "codes", "console", "delivery", "goods", "paper", "parts", "people", "quality", "reader");
+            "catalogue",
+            "codes",
+            "console",
+            "delivery",
+            "goods",
+            "insight",
+            "paper",
+            "parts",
+            "people",
+            "quality",
+            "reader");
     private static final Map<Language, Map<String, String>> ALL = load();
 
     private final Language language;

@@ -9,11 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.text.MessageFormat;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.ResourceBundle;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TextsTest {
@@ -42,6 +45,30 @@ class TextsTest {
                 }
             });
         }
+    }
+
+    @Test
+    void noTextUsesAWordOfTheDataModel() throws IOException {
+        Pattern ours = Pattern.compile(
+                "(?i)\\b(submissions?|statements?|commitments?|custodians?|addressees?|runs? of|index|outbox|party|parties)\\b"
+                        + "|发件箱|承诺值|索引|保管人");
+        for (String language : List.of("en", "zh_CN")) {
+            assertThat(load(language).values().stream().map(Object::toString))
+                    .filteredOn(ours.asPredicate())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void noSentenceOfTheConsoleHasMoreThanTwentyWords() {
+        assertThat(Texts.AREAS.stream()
+                        .filter(area -> !area.equals("reader") && !area.equals("paper"))
+                        .map(area -> ResourceBundle.getBundle("com.jitrace.app.text." + area, Locale.ENGLISH))
+                        .flatMap(texts -> texts.keySet().stream().map(texts::getString))
+                        .flatMap(text -> Stream.of(
+                                text.replaceAll("\\{([^{}]|\\{\\d})*}", "x").split("[.?!:;](\\s|$)"))))
+                .filteredOn(sentence -> sentence.split(" ").length > 20)
+                .isEmpty();
     }
 
     @Test
@@ -88,7 +115,7 @@ class TextsTest {
         assertThat(english.say("goods.recorded.sell", 10_000)).startsWith("10,000 items are recorded as sold;");
         assertThat(english.say("incoming.result", 0)).isEqualTo("0 items are as expected");
         assertThat(english.say("movements.done", 2, 1, "ab"))
-                .startsWith("2 items recorded in 1 submission. SHA-256 of the file: ab.");
+                .startsWith("2 items recorded in 1 step. SHA-256 of the file: ab.");
         assertThat(english.say("why.history.repeated", 6L, 1L))
                 .isEqualTo("The code was checked 6 times, from 1 region.");
         assertThat(english.say("inside.pieces", 1L)).isEqualTo("1 piece");
@@ -102,7 +129,7 @@ class TextsTest {
             assertThat(english.getProperty(key)).as(key).doesNotContainPattern(",choice,(?!0#)");
         }
         assertThat(Texts.in(Language.ENGLISH).say("movements.done", 0, 0, "ab"))
-                .startsWith("0 items recorded in 0 submissions.");
+                .startsWith("0 items recorded in 0 steps.");
         assertThat(Texts.in(Language.ENGLISH).say("why.history.repeated", 60L, 0L))
                 .as("nobody told a region")
                 .isEqualTo("The code was checked 60 times.");

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -41,7 +42,8 @@ public class HandlingReports {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public Optional<ProblemReport> find(String id) {
         return databases.of(
-                user.required().organisation(), session -> Optional.ofNullable(session.find(ProblemReport.class, id)));
+                user.required().organisation(),
+                session -> Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id))));
     }
 
     /** The hashes of a report's photos, in the order of their upload. */
@@ -76,7 +78,7 @@ public class HandlingReports {
             return false;
         }
         return databases.of(user.required().organisation(), session -> {
-            Optional<ProblemReport> report = Optional.ofNullable(session.find(ProblemReport.class, id));
+            Optional<ProblemReport> report = Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
             report.ifPresent(one -> one.become(status, tidy, clock.millis()));
             return report.isPresent();
         });

@@ -7,6 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -104,9 +105,13 @@ public class CountingChecks implements Runnable {
 
     private void add(Session session, Counted counted) {
         String month = YearMonth.from(clock.instant().atOffset(ZoneOffset.UTC)).toString();
+        CheckSums sums = new CheckSums(
+                session, counted.item(), Duration.ofMillis(clock.millis()).toDays());
         if (counted.addition() instanceof Devices.Check check) {
+            sums.add(check.region());
             row(session, counted.item(), check.region(), month).add(1);
         } else if (counted.addition() instanceof Devices.Placed placed) {
+            sums.place(placed.region());
             row(session, counted.item(), "", month).add(-1);
             row(session, counted.item(), placed.region(), month).add(1);
         }

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -152,7 +153,8 @@ public class ItemFactsReader {
                 flag.target().scope(),
                 subject(session, flag.target(), item, product),
                 notice.map(RecallNotice::reason).orElse(flag.reason()),
-                notice.map(RecallNotice::remedy).orElse("")));
+                notice.map(RecallNotice::remedy).orElse(""),
+                notice.map(RecallNotice::translations).orElse(Map.of())));
     }
 
     private String subject(Session session, RecallFlag.Target target, IssuedItem item, Optional<Product> product) {

@@ -3,7 +3,9 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.text.Language;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -12,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -120,8 +123,19 @@ public record Verdict(
      * @param subject name of the product, label of the lot, or the batch's ref; "" for a unit
      * @param reason what is wrong, in the brand's words
      * @param remedy what to do, in the brand's words
+     * @param translations by the language's tag
      */
-    public record Recall(String scope, String subject, String reason, String remedy) {}
+    public record Recall(
+            String scope, String subject, String reason, String remedy, Map<String, RecallNotice> translations) {
+        public Recall(String scope, String subject, String reason, String remedy) {
+            this(scope, subject, reason, remedy, Map.of());
+        }
+
+        Recall in(Language language) {
+            RecallNotice words = translations.get(language.tag());
+            return words == null ? this : new Recall(scope, subject, words.reason(), words.remedy());
+        }
+    }
 
     /**
      * The item's status and its checks.

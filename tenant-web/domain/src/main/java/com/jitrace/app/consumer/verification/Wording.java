@@ -118,7 +118,10 @@ public record Wording(Verdict verdict, Texts text) {
                 verdict.sale()
                         .map(sale -> new Object[] {day(LocalDate.parse(sale.day())), sale.city(), place(sale.region())})
                         .orElseGet(() -> new Object[] {"", "", ""});
-            case RECALLED -> verdict.recall().map(this::recall).orElseGet(() -> new Object[] {"", "", ""});
+            case RECALLED ->
+                verdict.recall()
+                        .map(recall -> recall(recall.in(text.language())))
+                        .orElseGet(() -> new Object[] {"", "", ""});
             case REPEATED -> repeated(verdict.standing());
             case MISMATCH -> new Object[] {mismatch()};
             case OPEN -> new Object[] {verdict.brand(), verdict.record().ageMinutes()};

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -68,7 +69,8 @@ public class CommittingImport {
                 row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again);
     }
 
-    ImportingMovements.Outcome commit(SignedIn who, MovementImport file, List<ImportCheck.Good> rows) {
+    ImportingMovements.Outcome commit(
+            SignedIn who, MovementImport file, List<ImportCheck.Good> rows, Consumer<Session> first) {
         List<String> named = rows.stream()
                 .map(row -> row.named().unit())
                 .filter(unit -> !unit.isEmpty())
@@ -79,6 +81,7 @@ public class CommittingImport {
         organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
         Work work = new Work(who, rows, units, parties);
         return databases.of(who.organisation(), session -> {
+            first.accept(session);
             MovementImport row =
                     session.find(MovementImport.class, file.id(), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
             Optional<ImportingMovements.Receipt> earlier = earlier(session, row.commitKeyToBe(), true);

@@ -7,10 +7,13 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.TransitTime;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,7 +28,8 @@ import org.hibernate.Session;
 /** What an organisation holds, expects and has sent, according to the chain. */
 @ApplicationScoped
 public class GoodsAtHand {
-    private static final long LATE_MILLIS = 48 * 3_600_000L;
+    /** Most runs of each list in one answer. */
+    public static final int ROWS_MAX = 500;
 
     /**
      * A run of items.
@@ -45,7 +49,7 @@ public class GoodsAtHand {
      *
      * @param to party id
      * @param since when the shipment was certified, milliseconds since 1970, UTC; 0 = unknown
-     * @param late whether that is more than 48 hours ago; the receiver then sees the goods as missing
+     * @param late whether it takes longer than its {@link TransitTime} allows
      */
     public record UnderWay(Lot lot, String to, long since, boolean late) {}
 
@@ -78,13 +82,11 @@ public class GoodsAtHand {
 
     /** Goods that this organisation holds, sorted by place. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<Lot> stock() {
+    public List<Lot> stock(int offset) {
         List<String> own = parties();
         return databases.of(
                 self(),
-                session -> model.held(session, own, false).stream()
-                        .filter(row -> row.run().state().addressee().isEmpty()
-                                && row.run().state().status().equals(ItemState.RELEASED))
+                session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .sorted(Comparator.comparing(Lot::place)
                                 .thenComparing(Lot::ref)
@@ -94,23 +96,22 @@ public class GoodsAtHand {
 
     /** Goods that others sent to this organisation. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<Lot> incoming() {
+    public List<Lot> incoming(int offset) {
         List<String> own = parties();
         return databases.of(
                 self(),
-                session -> model.held(session, own, true).stream()
+                session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .toList());
     }
 
     /** Goods that this organisation sent and that were not received yet. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public List<UnderWay> underWay() {
+    public List<UnderWay> underWay(int offset) {
         List<String> own = parties();
         return databases.of(
                 self(),
-                session -> model.held(session, own, false).stream()
-                        .filter(row -> !row.run().state().addressee().isEmpty())
+                session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
                         .map(row -> underWay(session, row))
                         .toList());
     }
@@ -121,11 +122,12 @@ public class GoodsAtHand {
                 .mapToLong(event -> event.blockTime())
                 .max()
                 .orElse(0);
+        TransitTime time = new TransitTime(Sql.of(
+                        "SELECT MAX(usual_millis) FROM rm_holding WHERE ?",
+                        GoodsGroup.of(row.ref(), row.run().state()).condition())
+                .number(session));
         return new UnderWay(
-                lot(session, row),
-                row.run().state().addressee(),
-                since,
-                since > 0 && clock.millis() - since > LATE_MILLIS);
+                lot(session, row), row.run().state().addressee(), since, since > 0 && clock.millis() > time.due(since));
     }
 
     /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */

@@ -10,15 +10,19 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.table.Spreadsheet;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
@@ -93,7 +97,9 @@ public class ImportingMovements {
         if (bytes.length > ImportFile.BYTES_MAX) {
             return new NotTaken("movements.too-large");
         }
-        Optional<ImportFile> file = ImportFile.read(new String(bytes, StandardCharsets.UTF_8));
+        Optional<ImportFile> file = Spreadsheet.looksLike(bytes)
+                ? MovementWorkbook.read(bytes)
+                : ImportFile.read(new String(bytes, StandardCharsets.UTF_8));
         if (file.isEmpty()) {
             return new NotTaken("movements.no-file");
         }
@@ -113,6 +119,20 @@ public class ImportingMovements {
         return find(id).map(this::state).orElseGet(() -> new NotTaken("movements.unknown"));
     }
 
+    /** The signed-in person's newest upload of the last day, unless that file is recorded: its time by its id. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Map<String, Long> unfinished() {
+        SignedIn who = user.required();
+        return databases.of(
+                who.organisation(),
+                Sql.of(
+                        "SELECT id, created_at FROM (SELECT id, created_at, act, file_hash FROM movement_import"
+                                + " WHERE created_by = ? AND created_at > ? ORDER BY created_at DESC LIMIT 1) n WHERE NOT EXISTS"
+                                + " (SELECT 1 FROM movement_import c WHERE c.commit_key = CONCAT(n.act, ':', n.file_hash))",
+                        who.accountId(),
+                        clock.millis() - Duration.ofDays(1).toMillis())::sums);
+    }
+
     /** Assigns the fields to columns: field name to column number, counted from 0. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Outcome map(String id, Map<String, Integer> chosen) {
@@ -127,18 +147,27 @@ public class ImportingMovements {
         return change(id, file -> file.with(columns));
     }
 
-    /** Changes one cell. */
+    /** A new value for a cell; the first row is 1. */
+    public record Cell(int row, String field, String value) {}
+
+    /** Changes cells; those that the file does not have are left out. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Outcome mend(String id, int row, String field, String value) {
-        Optional<ImportFile.Field> named = ImportFile.Field.named(field);
-        if (named.isEmpty()) {
+    public Outcome mend(String id, List<Cell> cells) {
+        if (cells.stream().anyMatch(cell -> ImportFile.Field.named(cell.field()).isEmpty())) {
             return new NotTaken("movements.no-column");
         }
-        return change(
-                id,
-                file -> row < 1 || row > file.rows().size() || !file.columns().containsKey(named.get())
-                        ? file
-                        : file.mended(row, named.get(), value));
+        return change(id, before -> {
+            ImportFile file = before;
+            for (Cell cell : cells) {
+                ImportFile.Field field = ImportFile.Field.named(cell.field()).orElseThrow();
+                if (cell.row() >= 1
+                        && cell.row() <= file.rows().size()
+                        && file.columns().containsKey(field)) {
+                    file = file.mended(cell.row(), field, cell.value());
+                }
+            }
+            return file;
+        });
     }
 
     /** The faulty rows as CSV with the problems. The export is written to the security log, and a spreadsheet cannot take any cell for a formula. */
@@ -173,7 +202,11 @@ public class ImportingMovements {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Outcome commit(String id, boolean leaveOut) {
-        SignedIn who = user.required();
+        return commit(user.required(), id, leaveOut, session -> {});
+    }
+
+    /** @param first runs at the beginning of the transaction that records the rows */
+    Outcome commit(SignedIn who, String id, boolean leaveOut, Consumer<Session> first) {
         Optional<MovementImport> found = find(id);
         if (found.isEmpty()) {
             return new NotTaken("movements.unknown");
@@ -191,7 +224,7 @@ public class ImportingMovements {
         if (result.good().isEmpty()) {
             return new NotTaken("movements.nothing");
         }
-        return committing.commit(who, found.get(), result.good());
+        return committing.commit(who, found.get(), result.good(), first);
     }
 
     private Outcome change(String id, java.util.function.UnaryOperator<ImportFile> change) {

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +18,6 @@ import java.util.Optional;
 @ApplicationScoped
 public class KnownItems {
     private final Databases databases;
-    private final Organisations organisations;
     private final CodeLookup decoding;
     private final ReadModel model;
     private final CurrentUser user;
@@ -28,10 +26,8 @@ public class KnownItems {
     private RecalledGoods recalled;
 
     @Inject
-    KnownItems(
-            Databases databases, Organisations organisations, CodeLookup decoding, ReadModel model, CurrentUser user) {
+    KnownItems(Databases databases, CodeLookup decoding, ReadModel model, CurrentUser user) {
         this.databases = databases;
-        this.organisations = organisations;
         this.decoding = decoding;
         this.model = model;
         this.user = user;
@@ -39,8 +35,17 @@ public class KnownItems {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String typed) {
+        return known(Code.read(SelectedItems.bare(typed)).flatMap(decoding::locate));
+    }
+
+    /** The item with this index in a batch, counted from 0. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<KnownItem> find(String ref, int index) {
+        return known(decoding.locate(ref, index));
+    }
+
+    private Optional<KnownItem> known(Optional<IssuedItem> located) {
         OrganisationId self = user.required().organisation();
-        Optional<IssuedItem> located = Code.read(SelectedItems.bare(typed)).flatMap(decoding::locate);
         return located.flatMap(item -> databases
                 .of(self, session -> {
                     ItemState state = model.state(session, item.ref(), item.index());
@@ -50,15 +55,5 @@ public class KnownItems {
                                     new KnownItem(state, model.journey(session, item.ref(), item.index()), false));
                 })
                 .map(known -> new KnownItem(known.state(), known.journey(), recalled.isRecalled(item))));
-    }
-
-    /** Whether a party is this organisation itself. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public boolean isOwn(String party) {
-        OrganisationId self = user.required().organisation();
-        return organisations
-                .partyById(party)
-                .filter(found -> found.organisation().equals(self))
-                .isPresent();
     }
 }

@@ -79,13 +79,7 @@ public class RecalledGoods {
         this.outbox = outbox;
     }
 
-    /** The recalled goods among those that the signed-in organisation holds or expects. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
-    public List<Recalled> atHand() {
-        return atHand(organisations.parties(user.required().organisation()));
-    }
-
-    /** The same without the organisation's own products, whose recalls it decided itself. */
+    /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public List<Recalled> ofOthers() {
         OrganisationId self = user.required().organisation();

@@ -135,7 +135,7 @@ public class ReceivingGoods {
         List<String> own = organisations.parties(self).stream().map(Party::id).toList();
         return databases.of(
                 self,
-                session -> model.held(session, own, true).stream()
+                session -> model.held(session, own, ReadModel.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
                         .map(row -> coming(session, row))
                         .toList());
     }

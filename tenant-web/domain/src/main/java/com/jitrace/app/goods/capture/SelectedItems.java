@@ -40,6 +40,8 @@ final class SelectedItems {
         SelectedItems selected = new SelectedItems();
         if (selection instanceof Selection.Codes codes) {
             selected.addCodes(codes.typed(), self, familiar);
+        } else if (selection instanceof Selection.OfRanges some) {
+            selected.addItems(some.items(), self, familiar);
         } else {
             selected.addRange((Selection.Range) selection, self, familiar);
         }
@@ -99,6 +101,27 @@ final class SelectedItems {
         return link.matches() ? link.group(1) : text;
     }
 
+    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodes familiar) {
+        if (items.isEmpty()) {
+            troubles.add(new Recorded.Trouble("", "capture.no-items"));
+        }
+        if (items.size() > Selection.OfRanges.BATCHES_MAX) {
+            troubles.add(new Recorded.Trouble("", "capture.too-much"));
+            return;
+        }
+        for (BatchItems some : items) {
+            familiar.locateFirst(self, some.batch())
+                    .ifPresentOrElse(
+                            batch -> add(batch, some.ranges()),
+                            () -> troubles.add(new Recorded.Trouble(some.batch(), "capture.unknown-batch")));
+        }
+    }
+
+    private void add(IssuedItem batch, Ranges items) {
+        ranges.computeIfAbsent(batch.brand(), brand -> new TreeMap<>()).put(batch.ref(), items);
+        products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
+    }
+
     private void addRange(Selection.Range range, OrganisationId self, VisibleCodes familiar) {
         Optional<IssuedItem> batch = familiar.locateFirst(self, range.ref());
         if (batch.isEmpty()) {
@@ -108,11 +131,7 @@ final class SelectedItems {
                 || range.last() >= batch.get().batchCount()) {
             troubles.add(new Recorded.Trouble(range.ref(), "capture.range"));
         } else {
-            OrganisationId brand = batch.get().brand();
-            ranges.computeIfAbsent(brand, b -> new TreeMap<>())
-                    .put(range.ref(), Ranges.of(range.first(), range.last()));
-            products.computeIfAbsent(brand, b -> new TreeSet<>())
-                    .add(batch.get().productId());
+            add(batch.get(), Ranges.of(range.first(), range.last()));
         }
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.BatchItems;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,6 +36,20 @@ public sealed interface Selection {
 
     /** Items first…last (both included, counted from 0) of one batch. */
     record Range(String ref, int first, int last) implements Selection {}
+
+    /** Several ranges that do not overlap, in any order. */
+    record OfRanges(List<Range> ranges) implements Selection {
+        /** Most batches in one request; each is looked up by itself. */
+        static final int BATCHES_MAX = 200;
+
+        /** The items as entries name them: ascending, with neighbours joined. */
+        public List<BatchItems> items() {
+            return Pieces.of(ranges.stream()
+                            .map(one -> new Pieces.Stretch(one.ref(), new Run.Span(one.first(), one.last())))
+                            .toList())
+                    .items();
+        }
+    }
 
     /** A unit with its contents, by its id on the chain or by the SSCC on its label. */
     record OfUnit(String unit) implements Selection {}

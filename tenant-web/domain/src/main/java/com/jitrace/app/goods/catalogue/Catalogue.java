@@ -2,8 +2,10 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -11,7 +13,8 @@ import org.hibernate.Session;
 /** Reads a brand's products. */
 @ApplicationScoped
 public class Catalogue {
-    private static final int ROWS_MAX = 2_000;
+    /** Most products in one answer. */
+    public static final int ROWS_MAX = 2_000;
 
     private final Databases databases;
 
@@ -20,11 +23,17 @@ public class Catalogue {
         this.databases = databases;
     }
 
-    /** The brand's products by name. */
+    /** The brand's first products by name. */
     public List<Product> all(OrganisationId brand) {
+        return from(brand, 0);
+    }
+
+    /** The products after the first {@code offset}. */
+    public List<Product> from(OrganisationId brand, int offset) {
         return databases.of(
                 brand,
                 session -> session.createQuery("from Product p order by p.name, p.id", Product.class)
+                        .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }
@@ -34,6 +43,12 @@ public class Catalogue {
     }
 
     public Optional<Product> find(Session session, String id) {
-        return Optional.ofNullable(session.find(Product.class, id));
+        return Optional.ofNullable(session.find(Product.class, Sql.ascii(id)));
+    }
+
+    /** The names of the products with these ids, sorted. */
+    public static List<String> names(Session session, Collection<String> ids) {
+        return Sql.of("SELECT name FROM product WHERE id IN (?) ORDER BY name", ids)
+                .texts(session);
     }
 }

@@ -15,11 +15,13 @@ import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Creates and changes a brand's products, one by one or from a catalogue file. A file is taken completely or not at all. */
@@ -59,6 +61,9 @@ public class DescribingProducts {
     private ProductFiles files;
 
     @Inject
+    private Clock clock;
+
+    @Inject
     DescribingProducts(Databases databases, Organisations organisations, Outbox outbox, Packs packs, CurrentUser user) {
         this.databases = databases;
         this.organisations = organisations;
@@ -94,15 +99,49 @@ public class DescribingProducts {
     }
 
     /** Stores one product's data: a new product, or a new version of the product with this GTIN. */
-    public Import take(ProductForm draft) {
+    public Import take(ProductForm form) {
+        return take(form, Map.of());
+    }
+
+    /** The same with words in further languages. Languages that are not named keep their words; {@link Translation#NONE} removes them. */
+    public Import take(ProductForm form, Map<String, Translation> translations) {
+        SignedIn who = user.required();
+        String party = organisations.brandParty(who.organisation());
+        return checked(
+                form,
+                translations,
+                (session, gtin, sheet) -> send(
+                        session,
+                        who,
+                        party,
+                        versions.next(session, gtin, sheet).stream().toList()));
+    }
+
+    /** Checks the same data and keeps them as the {@linkplain ProductDrafts draft} for their GTIN; readers see nothing of it. */
+    public Import keepAsDraft(ProductForm form, Map<String, Translation> translations) {
+        return checked(form, translations, (session, gtin, sheet) -> {
+            ProductDrafts.keep(session, gtin, sheet, clock.millis());
+            return new Described(0, 0);
+        });
+    }
+
+    /** What becomes of a sheet that is in order. */
+    private interface SheetUse {
+        Described of(Session session, Gtin gtin, ProductData sheet);
+    }
+
+    private Import checked(ProductForm draft, Map<String, Translation> translations, SheetUse use) {
         List<RowProblem> problems = new ArrayList<>(draft.problems(packs::problems));
+        translations.forEach((language, words) -> {
+            if (!words.fitsTheLimits()) {
+                problems.add(RowProblem.of(0, "translations", language, "product.translation-length"));
+            }
+        });
         Gtin.read(draft.gtin()).flatMap(gtin -> foreign(0, gtin)).ifPresent(problems::add);
         if (!problems.isEmpty()) {
             return new Faulty(problems);
         }
-        SignedIn who = user.required();
-        String party = organisations.brandParty(who.organisation());
-        return databases.of(who.organisation(), session -> {
+        return databases.of(user.required().organisation(), session -> {
             if (!pictures.has(session, draft.pictures())) {
                 return new Faulty(List.of(RowProblem.of(0, "pictures", "", "product.unknown-picture")));
             }
@@ -111,10 +150,12 @@ public class DescribingProducts {
                 return new Faulty(List.of(RowProblem.of(0, "media", "", "product.unknown-file")));
             }
             Gtin gtin = Gtin.read(draft.gtin()).orElseThrow();
-            List<Versions.Change> changes =
-                    versions.next(session, gtin, draft.sheet(held)).stream().toList();
+            Map<String, Translation> all = new HashMap<>();
+            Versions.product(session, gtin)
+                    .ifPresent(known -> all.putAll(known.sheet().translations()));
+            all.putAll(translations);
             held.keySet().forEach(hash -> files.name(session, hash));
-            return send(session, who, party, changes);
+            return use.of(session, gtin, draft.sheet(held, all));
         });
     }
 
@@ -137,6 +178,22 @@ public class DescribingProducts {
         long row = outbox.add(session, who.organisation(), party, "product", who, statements);
         versions.note(session, who, changes, row);
         return new Described(row, changes.size());
+    }
+
+    /** The first GTIN of the brand's first prefix, for an example; one for use inside a company (GS1 prefix 20) if it has none. */
+    public String firstGtin() {
+        String prefix = organisations
+                .find(user.required().organisation())
+                .map(brand -> brand.prefixes().split("\\D")[0])
+                .filter(first -> !first.isEmpty())
+                .orElse("20");
+        String body = ("0" + prefix + "0".repeat(12)).substring(0, 13);
+        return IntStream.range(0, 10)
+                .mapToObj(check -> Gtin.read(body + check))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseThrow()
+                .value();
     }
 
     /** The versions of a product of the signed-in brand, newest first; empty for an unknown product. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The data of a product; the hash of their canonical JSON is on the chain (docs/spec/documents.md).
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
  * @param vendors authorised vendors and their places
  * @param links additional links; the first one is the target for the GTIN alone
  * @param media its documents and videos
+ * @param translations its words for readers of a language, by the language's tag
  */
 public record ProductData(
         String name,
@@ -30,7 +32,8 @@ public record ProductData(
         List<String> signs,
         List<Vendor> vendors,
         List<Link> links,
-        List<Media> media) {
+        List<Media> media,
+        Map<String, Translation> translations) {
     public static final int NAME_CHARACTERS_MAX = 200;
     public static final int DESCRIPTION_CHARACTERS_MAX = 2_000;
     public static final int PICTURES_MAX = 6;
@@ -116,6 +119,14 @@ public record ProductData(
         vendors = List.copyOf(vendors);
         links = List.copyOf(links);
         media = List.copyOf(media);
+        translations = translations.entrySet().stream()
+                .filter(one -> !one.getValue().equals(Translation.NONE))
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** What a reader of this language reads. */
+    public Translation words(String language) {
+        return translations.getOrDefault(language, Translation.NONE).or(new Translation(name, description, signs));
     }
 
     /** Product data without documents and videos. */
@@ -127,7 +138,7 @@ public record ProductData(
             List<String> signs,
             List<Vendor> vendors,
             List<Link> links) {
-        this(name, description, attributes, pictures, signs, vendors, links, List.of());
+        this(name, description, attributes, pictures, signs, vendors, links, List.of(), Map.of());
     }
 
     /** Product data without additional links. */
@@ -164,7 +175,8 @@ public record ProductData(
                 other.signs,
                 other.vendors,
                 other.links,
-                other.media);
+                other.media,
+                other.translations);
     }
 
     /** Empty lists are left out, so that products without them keep the same bytes and the same hash. */
@@ -181,6 +193,11 @@ public record ProductData(
         json = with(json, "media", media, Media::json);
         json = with(json, "pictures", pictures, Json.Text::new);
         json = with(json, "signs", signs, Json.Text::new);
+        json = with(
+                json,
+                "translations",
+                List.copyOf(new TreeMap<>(translations).entrySet()),
+                one -> one.getValue().json(one.getKey()));
         return with(json, "vendors", vendors, Vendor::json);
     }
 
@@ -203,7 +220,9 @@ public record ProductData(
                 list(json, "signs", value -> ((Json.Text) value).value()),
                 list(json, "vendors", value -> Vendor.parse((CanonicalJson) value)),
                 list(json, "links", value -> Link.parse((CanonicalJson) value)),
-                list(json, "media", value -> Media.parse((CanonicalJson) value)));
+                list(json, "media", value -> Media.parse((CanonicalJson) value)),
+                list(json, "translations", CanonicalJson.class::cast).stream()
+                        .collect(Collectors.toMap(one -> one.text("language"), Translation::parse)));
     }
 
     private static <T> List<T> list(CanonicalJson json, String field, Function<Json, T> form) {

@@ -178,7 +178,7 @@ public record ProductForm(
      *
      * @param held type and length of each file by its hash
      */
-    ProductData sheet(Map<String, Held> held) {
+    ProductData sheet(Map<String, Held> held, Map<String, Translation> translations) {
         Map<String, String> given = new LinkedHashMap<>(attributes);
         given.values().removeIf(String::isEmpty);
         return new ProductData(
@@ -191,6 +191,7 @@ public record ProductForm(
                 links.stream().flatMap(link -> read(link).stream()).toList(),
                 media.stream()
                         .flatMap(file -> read(file, Objects.requireNonNull(held.get(file.sha256()))).stream())
-                        .toList());
+                        .toList(),
+                translations);
     }
 }

@@ -61,6 +61,11 @@ public record Code(String value) {
         return value.substring(0, REF_SYMBOLS);
     }
 
+    /** For reading: 7F3KQ 01DXM 44TZR 9PKCA. */
+    public String inFives() {
+        return value.replaceAll(".{5}(?=.)", "$0 ");
+    }
+
     String body() {
         return value.substring(REF_SYMBOLS, LENGTH - 1);
     }

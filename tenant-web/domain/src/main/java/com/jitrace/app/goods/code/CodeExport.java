@@ -14,12 +14,28 @@ record CodeExport(String ref, Format format, int first, int last, boolean secret
 
     public enum Format {
         /** One line per item, without a limit. */
-        CSV,
+        CSV(".csv", "text/csv; charset=utf-8"),
         /** A ZIP of labels to print. */
-        SVG
+        SVG("-svg.zip", "application/zip"),
+        /** Sheets of labels. */
+        PDF(".pdf", "application/pdf"),
+        /** Commands for a label printer, without a limit. */
+        ZPL(".zpl", "text/plain; charset=us-ascii");
+
+        final String ending;
+        final String mediaType;
+
+        Format(String ending, String mediaType) {
+            this.ending = ending;
+            this.mediaType = mediaType;
+        }
+
+        boolean isDrawn() {
+            return this == SVG || this == PDF;
+        }
     }
 
-    /** Most labels in one ZIP. */
+    /** Most labels in one ZIP or PDF. */
     static final int LABELS_PER_ZIP_MAX = 10_000;
 
     int count() {
@@ -51,6 +67,6 @@ record CodeExport(String ref, Format format, int first, int last, boolean secret
 
     String fileName() {
         String range = "codes-" + ref + "-" + first + "-" + last;
-        return range + (format == Format.CSV ? ".csv" : "-svg.zip");
+        return range + format.ending;
     }
 }

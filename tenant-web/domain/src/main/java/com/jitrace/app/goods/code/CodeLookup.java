@@ -95,18 +95,23 @@ public class CodeLookup {
 
     /** The first item of a batch, with its product and brand; empty when the chain has no such batch of a brand on this platform. */
     public Optional<IssuedItem> locateFirst(String ref) {
+        return locate(ref, 0);
+    }
+
+    /** The same for any item of the batch, counted from 0. */
+    public Optional<IssuedItem> locate(String ref, int index) {
         return references
                 .owner(ref)
                 .flatMap(brand -> databases.of(brand, session -> {
                     CodeBatch batch = session.find(CodeBatch.class, ref);
-                    return batch == null
+                    return batch == null || index < 0 || index >= batch.count()
                             ? Optional.<IssuedItem>empty()
                             : Optional.of(new IssuedItem(
-                                    derive(session, brand, batch).code(0),
+                                    derive(session, brand, batch).code(index),
                                     brand,
                                     batch.productId(),
                                     batch.gtin(),
-                                    0,
+                                    index,
                                     batch.count()));
                 }));
     }

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Locale;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -23,7 +24,7 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class ExportingCodes implements Decidable {
-    private static final Set<String> FORMATS = Set.of("csv", "print", "svg");
+    private static final Set<String> FORMATS = Set.of("csv", "print", "svg", "pdf", "zpl");
 
     public sealed interface Asking permits Asked, NotAsked {}
 
@@ -60,7 +61,7 @@ public class ExportingCodes implements Decidable {
     /**
      * Requests the codes of items first…last of a batch that is on the chain.
      *
-     * @param format "csv", a list with the hidden codes; "print", the same without them, for a printer; or "svg", labels
+     * @param format "csv", a list with the hidden codes; "print", the same without them, for a printer; or labels as "svg", "pdf" or "zpl"
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Asking ask(String ref, String format, int first, int last) {
@@ -68,7 +69,9 @@ public class ExportingCodes implements Decidable {
         if (!FORMATS.contains(format)) {
             return new NotAsked("export.format", "");
         }
-        CodeExport.Format kind = format.equals("svg") ? CodeExport.Format.SVG : CodeExport.Format.CSV;
+        CodeExport.Format kind = format.equals("print")
+                ? CodeExport.Format.CSV
+                : CodeExport.Format.valueOf(format.toUpperCase(Locale.ROOT));
         return databases.of(who.organisation(), session -> {
             CodeBatch batch = session.find(CodeBatch.class, ref);
             if (batch == null || model.batch(session, ref).isEmpty()) {
@@ -78,7 +81,7 @@ public class ExportingCodes implements Decidable {
                 return new NotAsked("capture.range", "");
             }
             CodeExport export = new CodeExport(ref, kind, first, last, format.equals("csv"));
-            if (kind == CodeExport.Format.SVG && export.count() > CodeExport.LABELS_PER_ZIP_MAX) {
+            if (kind.isDrawn() && export.count() > CodeExport.LABELS_PER_ZIP_MAX) {
                 return new NotAsked("export.too-many-labels", String.format("%,d", CodeExport.LABELS_PER_ZIP_MAX));
             }
             return new Asked(

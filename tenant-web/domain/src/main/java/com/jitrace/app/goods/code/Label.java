@@ -5,8 +5,10 @@ import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.google.zxing.qrcode.encoder.Encoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** A label for printing: the Digital Link as a QR code (ISO/IEC 18004) above its text, as SVG with one path. */
 final class Label {
@@ -52,7 +54,7 @@ final class Label {
         return Math.min(TEXT_MODULES, Math.floor(fitting * 100) / 100);
     }
 
-    private static ByteMatrix modules(String link) {
+    static ByteMatrix modules(String link) {
         try {
             return Encoder.encode(link, ErrorCorrectionLevel.M, HINTS).getMatrix();
         } catch (WriterException e) {
@@ -60,9 +62,11 @@ final class Label {
         }
     }
 
-    /** Draws every horizontal run of dark modules as one rectangle. */
-    private static String path(ByteMatrix modules) {
-        StringBuilder path = new StringBuilder();
+    /** Dark modules side by side. */
+    record Bar(int x, int y, int width) {}
+
+    static List<Bar> bars(ByteMatrix modules) {
+        List<Bar> bars = new ArrayList<>();
         for (int y = 0; y < modules.getHeight(); y++) {
             int x = 0;
             while (x < modules.getWidth()) {
@@ -71,20 +75,26 @@ final class Label {
                     end++;
                 }
                 if (end > x) {
-                    path.append('M')
-                            .append(x + QUIET_MODULES)
-                            .append(' ')
-                            .append(y + QUIET_MODULES)
-                            .append('h')
-                            .append(end - x)
-                            .append("v1h-")
-                            .append(end - x)
-                            .append('z');
+                    bars.add(new Bar(x, y, end - x));
                 }
                 x = end + 1;
             }
         }
-        return path.toString();
+        return bars;
+    }
+
+    private static String path(ByteMatrix modules) {
+        return bars(modules).stream()
+                .map(bar -> "M" + (bar.x() + QUIET_MODULES) + " " + (bar.y() + QUIET_MODULES) + "h" + bar.width()
+                        + "v1h-" + bar.width() + "z")
+                .collect(Collectors.joining());
+    }
+
+    /** The label in ZPL II, 40 by 40 mm at 203 dpi; the printer draws the code. A tilde in the link would begin a command, so it is escaped. */
+    static String zpl(String link, String gtin, String code) {
+        return "^XA^PW320^LL320^FO57,14^BQN,2,5^FH^FDMA,"
+                + link.replace("_", "_5F").replace("~", "_7E") + "^FS" + "^FO0,270^A0N,20,20^FB320,1,0,C^FD(01)" + gtin
+                + "^FS^FO0,293^A0N,20,20^FB320,1,0,C^FD(21)" + code + "^FS^XZ\r\n";
     }
 
     private static String text(String words, int size, double y, double letters) {

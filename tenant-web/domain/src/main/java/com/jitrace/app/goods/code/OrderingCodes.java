@@ -71,12 +71,13 @@ public class OrderingCodes {
         return databases.of(user.required().organisation(), quota::left);
     }
 
-    /** The brand's orders, newest first. */
+    /** The brand's orders, newest first, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<CodeBatch> all() {
+    public List<CodeBatch> all(int offset) {
         return databases.of(
                 user.required().organisation(),
                 session -> session.createQuery("from CodeBatch b order by b.orderedAt desc, b.ref", CodeBatch.class)
+                        .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }
@@ -84,7 +85,7 @@ public class OrderingCodes {
     /** One order of the signed-in brand. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Optional<CodeBatch> find(String ref) {
-        return ref.length() == Code.REF_SYMBOLS
+        return ref.matches("[0-9A-Za-z]{" + Code.REF_SYMBOLS + "}")
                 ? databases.of(
                         user.required().organisation(),
                         session -> Optional.ofNullable(session.find(CodeBatch.class, ref)))

@@ -20,10 +20,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** The job of an approved export: writes and hashes the file item by item, with one item in memory at a time. */
+/** The job of an approved export: writes and hashes the file item by item; only a PDF is put together in memory. */
 @ApplicationScoped
 public class WritingCodeExport implements JobHandler {
     /**
@@ -62,16 +63,17 @@ public class WritingCodeExport implements JobHandler {
                 session -> decoding.derive(session, run.organisation(), session.find(CodeBatch.class, export.ref())));
         MessageDigest sha256 = sha256();
         try (OutputStream out = new BufferedOutputStream(new DigestOutputStream(open(run), sha256), BUFFER_BYTES)) {
-            if (export.format() == CodeExport.Format.CSV) {
-                writeLines(run, export, codes, out);
-            } else {
-                writeLabels(run, export, codes, out);
+            switch (export.format()) {
+                case CSV -> writeLines(run, export, codes, out);
+                case SVG -> writeLabels(run, export, codes, out);
+                case PDF -> writeSheets(run, export, codes, out);
+                case ZPL -> writeCommands(run, export, codes, out);
             }
         }
         return new JobResult.Finished(
                 Optional.of(new JobResult.ResultFile(
                         export.fileName(),
-                        export.format() == CodeExport.Format.CSV ? "text/csv; charset=utf-8" : "application/zip",
+                        export.format().mediaType,
                         export.count(),
                         Files.size(run.file()),
                         HexFormat.of().formatHex(sha256.digest()),
@@ -110,6 +112,32 @@ public class WritingCodeExport implements JobHandler {
                 zip.closeEntry();
                 tell(run, export, item);
             }
+        }
+    }
+
+    private void writeSheets(JobRun run, CodeExport export, BatchCodes codes, OutputStream out) throws IOException {
+        String gtin = codes.gtin().value();
+        try (LabelSheets sheets = new LabelSheets()) {
+            for (int first = export.first(); first <= export.last(); first += LabelSheets.LABELS_PER_PAGE) {
+                int last = Math.min(export.last(), first + LabelSheets.LABELS_PER_PAGE - 1);
+                sheets.addPage(
+                        gtin,
+                        IntStream.rangeClosed(first, last)
+                                .mapToObj(item -> codes.code(item).value())
+                                .toList(),
+                        code -> baseUrl.digitalLink(gtin, code));
+                run.progress(last - export.first(), export.count());
+            }
+            sheets.writeTo(out);
+        }
+    }
+
+    private void writeCommands(JobRun run, CodeExport export, BatchCodes codes, OutputStream out) throws IOException {
+        String gtin = codes.gtin().value();
+        for (int item = export.first(); item <= export.last(); item++) {
+            String code = codes.code(item).value();
+            out.write(Label.zpl(baseUrl.digitalLink(gtin, code), gtin, code).getBytes(StandardCharsets.US_ASCII));
+            tell(run, export, item);
         }
     }
 

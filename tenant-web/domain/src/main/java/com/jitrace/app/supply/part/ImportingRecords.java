@@ -4,7 +4,6 @@ import com.jitrace.app.goods.capture.Commissioning;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -15,6 +14,7 @@ import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.RecordFault.Kind;
+import com.jitrace.app.table.TableSlots;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -82,12 +82,6 @@ public class ImportingRecords {
         }
     }
 
-    /** Tables that are in memory at the same time; a full one takes about 100 MB with its checks. */
-    private static final int TABLES_MAX = 2;
-
-    private static final long WAIT_MILLIS_MAX = 10_000;
-    static final Slots SLOTS = new Slots("tables", TABLES_MAX, WAIT_MILLIS_MAX);
-
     private final Databases databases;
     private final Commissioning commissioning;
     private final Assignments assignments;
@@ -121,7 +115,7 @@ public class ImportingRecords {
     /** Reads a file: CSV or a workbook (XLSX). */
     public Outcome read(byte[] bytes) {
         SignedIn who = user.required();
-        return SLOTS.work(() -> read(who, bytes));
+        return TableSlots.SLOTS.work(() -> read(who, bytes));
     }
 
     private Outcome read(SignedIn who, byte[] bytes) {
@@ -153,7 +147,7 @@ public class ImportingRecords {
     /** The state of an import of this organisation. Imports of others give the same answer as ids that do not exist. */
     public Outcome look(String id) {
         SignedIn who = user.required();
-        return SLOTS.work(() -> find(who, id)
+        return TableSlots.SLOTS.work(() -> find(who, id)
                 .<Outcome>map(row -> row.isCommitted() ? receipt(row) : dryRun(who, row))
                 .orElseGet(() -> new NotTaken("movements.unknown")));
     }
@@ -161,7 +155,7 @@ public class ImportingRecords {
     /** Starts the job for the file. One fault prevents it, unless rows with faults are to be left out. */
     public Outcome commit(String id, Wish wish) {
         SignedIn who = user.required();
-        return SLOTS.work(() -> commit(who, id, wish));
+        return TableSlots.SLOTS.work(() -> commit(who, id, wish));
     }
 
     private Outcome commit(SignedIn who, String id, Wish wish) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class Parts {
 
     /** The part number of a product, if this brand has made it one. */
     public Optional<PartNumber> number(String product) {
-        return Optional.ofNullable(session.find(PartNumber.class, product));
+        return Optional.ofNullable(session.find(PartNumber.class, Sql.ascii(product)));
     }
 
     /** The brand's part numbers. */

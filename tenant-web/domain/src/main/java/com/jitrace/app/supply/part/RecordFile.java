@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.table.Spreadsheet;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

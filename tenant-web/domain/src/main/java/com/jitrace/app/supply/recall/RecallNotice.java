@@ -1,17 +1,27 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The public text of a recall; its hash is on the chain (docs/spec/documents.md).
  *
  * @param reason what is wrong, up to 300 characters
  * @param remedy what to do, up to 300 characters
+ * @param translations the same for readers of a language, by its tag
  */
-public record RecallNotice(String reason, String remedy) {
+public record RecallNotice(String reason, String remedy, Map<String, RecallNotice> translations) {
     static final int CHARACTERS_MAX = 300;
 
     public RecallNotice {
+        translations = Collections.unmodifiableMap(new TreeMap<>(translations));
         if (reason.isBlank()
                 || reason.length() > CHARACTERS_MAX
                 || remedy.isBlank()
@@ -21,12 +31,42 @@ public record RecallNotice(String reason, String remedy) {
         }
     }
 
+    /** The same words for all readers. */
+    public RecallNotice(String reason, String remedy) {
+        this(reason, remedy, Map.of());
+    }
+
+    /** What a reader of this language reads. */
+    public RecallNotice in(String language) {
+        return translations.getOrDefault(language, this);
+    }
+
+    /** For the person who approves, who answers for every language. */
+    String inEveryLanguage(Function<RecallNotice, String> part) {
+        return Stream.concat(Stream.of(this), translations.values().stream())
+                .map(part)
+                .map(words -> words.replaceFirst("[.。\\s]+$", ""))
+                .collect(Collectors.joining(" / "));
+    }
+
     CanonicalJson json() {
-        return CanonicalJson.EMPTY.with("reason", reason).with("remedy", remedy);
+        CanonicalJson json = CanonicalJson.EMPTY.with("reason", reason).with("remedy", remedy);
+        return translations.isEmpty()
+                ? json
+                : json.with(
+                        "translations",
+                        new Json.Array(translations.entrySet().stream()
+                                .<Json>map(one -> one.getValue().json().with("language", one.getKey()))
+                                .toList()));
     }
 
     /** Reads a stored text. */
     public static RecallNotice of(CanonicalJson json) {
-        return new RecallNotice(json.text("reason"), json.text("remedy"));
+        List<CanonicalJson> others =
+                json.get("translations").isPresent() ? json.objects("translations", one -> one) : List.of();
+        return new RecallNotice(
+                json.text("reason"),
+                json.text("remedy"),
+                others.stream().collect(Collectors.toMap(one -> one.text("language"), RecallNotice::of)));
     }
 }

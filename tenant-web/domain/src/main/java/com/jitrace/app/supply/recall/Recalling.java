@@ -3,8 +3,6 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.goods.capture.Lots;
 import com.jitrace.app.goods.capture.ProductionLot;
 import com.jitrace.app.goods.capture.UnitLabels;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -16,11 +14,12 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -52,8 +51,6 @@ public class Recalling {
     /** The requests wait for another administrator, who decides on each. */
     record AskedTogether(List<String> approvalIds) implements Together {}
 
-    private static final int SUBJECT_CHARACTERS_MAX = 100;
-
     static final String BRAND_PARTY = "brandParty";
     static final String SCOPE = "scope";
     static final String NOTICE = "notice";
@@ -68,7 +65,7 @@ public class Recalling {
     private CurrentUser user;
 
     @Inject
-    private Catalogue catalogue;
+    private RecallSubjects subjects;
 
     @Inject
     private Lots lots;
@@ -111,8 +108,8 @@ public class Recalling {
     private CanonicalJson words(Session session, RecallNotice notice) {
         return CanonicalJson.EMPTY
                 .with(NOTICE, outbox.keep(session, notice.json()))
-                .with("reason", notice.reason())
-                .with("remedy", notice.remedy());
+                .with("reason", notice.inEveryLanguage(RecallNotice::reason))
+                .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
@@ -146,7 +143,7 @@ public class Recalling {
     }
 
     private Question question(String kind, Session session, Scope scope, CanonicalJson content) {
-        return new Question(kind, subject(session, scope), content);
+        return new Question(kind, subjects.subject(session, scope), content);
     }
 
     /** Requests the lifting of a recall. */
@@ -168,29 +165,37 @@ public class Recalling {
         });
     }
 
-    /** The goods in words for pages, where items are counted from 1. */
-    private String subject(Session session, Scope scope) {
-        if (scope instanceof Scope.OfProduct product) {
-            return catalogue.find(session, product.product()).map(Product::name).orElse(product.product());
-        } else if (scope instanceof Scope.OfLot lot) {
-            return lots.label(session, lot.lot()).orElse(lot.lot());
-        } else if (scope instanceof Scope.OfUnit unit) {
-            return units.sscc(session, unit.unit()).orElse(unit.unit());
-        } else if (scope instanceof Scope.OfItems some) {
-            List<String> parts = some.items().stream()
-                    .map(one -> one.batch() + " "
-                            + one.ranges().ranges().stream()
-                                    .map(Recalling::counted)
-                                    .collect(Collectors.joining(",")))
-                    .toList();
-            String all = String.join(", ", parts);
-            return all.length() <= SUBJECT_CHARACTERS_MAX ? all : all.substring(0, SUBJECT_CHARACTERS_MAX - 1) + "…";
-        }
-        return ((Scope.OfBatch) scope).batch();
+    /**
+     * A recall on the chain.
+     *
+     * @param id its index in the log
+     * @param scope the goods for which it is in force, or was if it is lifted
+     */
+    public record Published(long id, Scope scope, String subject, long at, boolean lifted) {}
+
+    /** The brand's recalls, newest first. */
+    public List<Published> published() {
+        return databases.of(
+                user.required().organisation(),
+                session -> session
+                        .createQuery("from RecallFlag r order by r.id.leafIndex desc, r.id.part", RecallFlag.class)
+                        .list()
+                        .stream()
+                        .collect(Collectors.groupingBy(RecallFlag::leafIndex, LinkedHashMap::new, Collectors.toList()))
+                        .values()
+                        .stream()
+                        .map(flags -> published(session, flags))
+                        .toList());
     }
 
-    private static String counted(Ranges.Range range) {
-        int first = range.first() + 1;
-        return range.count() == 1 ? String.valueOf(first) : first + "–" + (range.last() + 1);
+    private Published published(Session session, List<RecallFlag> flags) {
+        List<RecallFlag> inForce = flags.stream().filter(flag -> !flag.lifted()).toList();
+        Scope scope = RecallSubjects.scope(inForce.isEmpty() ? flags : inForce);
+        return new Published(
+                flags.getFirst().leafIndex(),
+                scope,
+                subjects.subject(session, scope),
+                flags.getFirst().blockTime(),
+                inForce.isEmpty());
     }
 }

@@ -132,6 +132,10 @@ public class GateScan {
     }
 
     public List<Reason> reasons() {
+        return reasons(reasons);
+    }
+
+    static List<Reason> reasons(String reasons) {
         return reasons.isEmpty()
                 ? List.of()
                 : Arrays.stream(reasons.split(" ")).map(Reason::valueOf).toList();

@@ -119,7 +119,8 @@ public class TakingSnapshots {
         List<SnapshotBytes.Arrival> arrivals = new ArrayList<>();
         Map<String, String> names = new HashMap<>();
         boolean all = true;
-        for (ItemRun row : model.held(session, List.of(self.brandParty()), true)) {
+        for (ItemRun row :
+                model.held(session, List.of(self.brandParty()), ReadModel.Side.INCOMING, 0, ARRIVALS_MAX + 1)) {
             Optional<CertifiedBatch> batch = model.batch(session, row.ref());
             int last = Math.min(row.run().last(), row.run().first() + ARRIVALS_MAX - arrivals.size() - 1);
             all = all && last == row.run().last();

@@ -8,6 +8,7 @@ import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Building;
@@ -35,6 +36,7 @@ final class BlockWriter {
     private final Session session;
     private final Visibility slice;
     private final CertifiedBlock block;
+    private final SumWriter sums = new SumWriter();
 
     BlockWriter(ReadModel model, Session session, Visibility slice, CertifiedBlock block) {
         this.model = model;
@@ -50,6 +52,7 @@ final class BlockWriter {
                 forget();
             }
         }
+        sums.write(session, block.time());
         model.cursor(session).moveTo(block.height(), block.time());
     }
 
@@ -87,7 +90,7 @@ final class BlockWriter {
     }
 
     private void writeGoods(Statement statement, EntryPosition line) {
-        Journal journal = new Journal(model, session, slice, line);
+        Journal journal = new Journal(model, session, slice, line, sums);
         if (statement instanceof Movement movement) {
             new MovementWriter(journal, new CorrectionWriter(model, session, journal)).write(movement);
         } else if (statement instanceof Packing packing) {
@@ -182,6 +185,11 @@ final class BlockWriter {
                     block.time(),
                     leaf));
             model.change(session, issue.batch(), 0, issue.count() - 1, state -> state.withStatus(ItemState.ISSUED));
+            sums.changed(
+                    issue.batch(),
+                    new Run(0, issue.count() - 1, ItemState.UNTOLD),
+                    ItemState.UNTOLD.withStatus(ItemState.ISSUED),
+                    block.time());
         }
     }
 }

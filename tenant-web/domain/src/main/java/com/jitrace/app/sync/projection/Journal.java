@@ -41,11 +41,13 @@ final class Journal {
     private final Visibility slice;
     private final EntryPosition line;
     private final Units units;
+    private final SumWriter sums;
     private final Map<String, Optional<RecallFlag>> warnings = new HashMap<>();
     private int part;
     private int flags;
 
-    Journal(ReadModel model, Session session, Visibility slice, EntryPosition line) {
+    Journal(ReadModel model, Session session, Visibility slice, EntryPosition line, SumWriter sums) {
+        this.sums = sums;
         this.model = model;
         this.session = session;
         this.slice = slice;
@@ -81,7 +83,9 @@ final class Journal {
                         takeWarningAlong(ref, run);
                     }
                     if (all || slice.holds(run.state())) {
-                        session.persist(event(step, via, ref, run));
+                        ItemEvent event = event(step, via, ref, run);
+                        session.persist(event);
+                        sums.changed(ref, run, after.apply(run.state()), event.happenedAt());
                     }
                 }
             }

@@ -93,7 +93,6 @@ public class ReadModel {
 
     public List<CertifiedAuthorisation> authorisations(Session session) {
         return session.createQuery("from CertifiedAuthorisation a order by a.from, a.id", CertifiedAuthorisation.class)
-                .setMaxResults(ROWS_MAX)
                 .list();
     }
 
@@ -142,17 +141,29 @@ public class ReadModel {
         return runs(session, ref, 0, Integer.MAX_VALUE);
     }
 
-    /** Runs of items that these parties hold, or of which they are the addressees. */
-    public List<ItemRun> held(Session session, List<String> parties, boolean onTheWay) {
+    /** How parties have to do with goods. */
+    public enum Side {
+        IN_STOCK("r.custodian in (:parties) and r.addressee = '' and r.status = 'released'"),
+        INCOMING("r.addressee in (:parties)"),
+        SENT("r.custodian in (:parties) and r.addressee <> ''");
+
+        private final String condition;
+
+        Side(String condition) {
+            this.condition = condition;
+        }
+    }
+
+    /** Some of the runs on one side of these parties, by batch and index. */
+    public List<ItemRun> held(Session session, List<String> parties, Side side, int offset, int rowsMax) {
         if (parties.isEmpty()) {
             return List.of();
         }
-        String side = onTheWay ? "addressee" : "custodian";
         return session.createQuery(
-                        "from ItemRun r where r." + side + " in (:parties) order by r.id.ref, r.id.firstIndex",
-                        ItemRun.class)
+                        "from ItemRun r where " + side.condition + " order by r.id.ref, r.id.firstIndex", ItemRun.class)
                 .setParameterList("parties", parties)
-                .setMaxResults(ROWS_MAX)
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
                 .list();
     }
 
@@ -311,13 +322,6 @@ public class ReadModel {
         return (units.isEmpty() ? query : query.setParameterList("units", units)).list();
     }
 
-    /** All recalls, newest first. */
-    public List<RecallFlag> recalls(Session session) {
-        return session.createQuery("from RecallFlag r order by r.id.leafIndex desc", RecallFlag.class)
-                .setMaxResults(ROWS_MAX)
-                .list();
-    }
-
     /** Applies a change to items first…last of a batch and stores the resulting runs. */
     public void change(Session session, String ref, int first, int last, UnaryOperator<ItemState> change) {
         List<Run.Span> span = List.of(new Run.Span(first, last));
@@ -354,7 +358,7 @@ public class ReadModel {
                 .list();
     }
 
-    /** SHA-256 over every row of the read model in the order of the keys: the same chain gives the same digest. */
+    /** SHA-256 over every row of the read model, without the sums, in the order of the keys: the same chain gives the same digest. */
     public String digest(OrganisationId organisation) {
         return databases.of(organisation, session -> session.doReturningWork(ReadModel::digest));
     }

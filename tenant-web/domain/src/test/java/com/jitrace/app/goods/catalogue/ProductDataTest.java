@@ -20,7 +20,8 @@ class ProductDataTest {
             List.of(new Link("pip", "zh-CN", "关于此酒", "https://helan.example/red")),
             List.of(
                     new Media("cd".repeat(32), "application/pdf", 120_000, "Serving", "en"),
-                    new Media("ef".repeat(32), "video/webm", 4_200_000, "开瓶", "zh-CN")));
+                    new Media("ef".repeat(32), "video/webm", 4_200_000, "开瓶", "zh-CN")),
+            Map.of());
 
     @Test
     void aSheetReadsBackAsItWasWritten() {
@@ -108,7 +109,8 @@ class ProductDataTest {
                     .hasMessageContaining("media type");
         }
         List<Media> many = java.util.Collections.nCopies(9, FULL.media().get(0));
-        assertThatThrownBy(() -> new ProductData("x", "", Map.of(), List.of(), List.of(), List.of(), List.of(), many))
+        assertThatThrownBy(() ->
+                        new ProductData("x", "", Map.of(), List.of(), List.of(), List.of(), List.of(), many, Map.of()))
                 .hasMessageContaining("up to 8 documents and videos");
     }
 
@@ -125,7 +127,7 @@ class ProductDataTest {
                 List.of(),
                 List.of(new ProductForm.Media("cd".repeat(32), " Serving ", "en")));
         assertThat(draft.problems(values -> List.of())).isEmpty();
-        assertThat(draft.sheet(Map.of("cd".repeat(32), new ProductForm.Held("application/pdf", 120_000)))
+        assertThat(draft.sheet(Map.of("cd".repeat(32), new ProductForm.Held("application/pdf", 120_000)), Map.of())
                         .media())
                 .containsExactly(FULL.media().get(0));
     }

@@ -21,7 +21,7 @@ class OrderingCodesTest {
         OrderingCodes.Order order = WINERY.as(Role.BRAND_ADMIN, () -> ordering.order(product, 500));
         assertThat(order).isInstanceOf(OrderingCodes.Ordered.class);
         APPLICATION.settle();
-        assertThat(WINERY.as(Role.BRAND_ADMIN, ordering::all))
+        assertThat(WINERY.as(Role.BRAND_ADMIN, () -> ordering.all(0)))
                 .singleElement()
                 .satisfies(batch -> assertThat(batch.count()).isEqualTo(500));
         assertThat(WINERY.as(Role.BRAND_ADMIN, ordering::left)).isEqualTo(LICENSED - 500);

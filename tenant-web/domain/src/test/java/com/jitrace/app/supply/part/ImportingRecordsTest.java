@@ -3,6 +3,7 @@ package com.jitrace.app.supply.part;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -22,7 +23,7 @@ class ImportingRecordsTest {
         ImportingRecords.Wish wish = new ImportingRecords.Wish(false, false, Optional.empty());
         for (Supplier<ImportingRecords.Outcome> step : List.<Supplier<ImportingRecords.Outcome>>of(
                 () -> importing.read(new byte[0]), () -> importing.look(id), () -> importing.commit(id, wish))) {
-            assertThat(FullSlots.holdUp(ImportingRecords.SLOTS, () -> supplier.as(Role.SUPPLIER, step)))
+            assertThat(FullSlots.holdUp(TableSlots.SLOTS, () -> supplier.as(Role.SUPPLIER, step)))
                     .isInstanceOf(ImportingRecords.NotTaken.class);
         }
     }

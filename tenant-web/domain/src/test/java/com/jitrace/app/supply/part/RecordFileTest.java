@@ -2,6 +2,8 @@ package com.jitrace.app.supply.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.table.Spreadsheet;
+import com.jitrace.app.table.WorkbookParts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

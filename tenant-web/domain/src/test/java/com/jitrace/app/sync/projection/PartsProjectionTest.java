@@ -33,6 +33,7 @@ import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +74,11 @@ class PartsProjectionTest {
     private int mostRows;
 
     /** Parts 0-19 and 30 counted ones of the supplier, three cars of the maker; 0-3 and 5 go into car 1, 4 into car 2. */
+    @AfterEach
+    void theSumsAreThoseOfTheRuns() throws IOException {
+        SumsOfRuns.agree(ORGANISATION);
+    }
+
     @BeforeEach
     void built() {
         APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -27,6 +28,7 @@ import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Recall;
 import com.jitrace.chain.entry.Receive;
 import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Return;
 import com.jitrace.chain.entry.Scope;
 import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Ship;
@@ -35,10 +37,13 @@ import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +69,11 @@ class ProjectionTest {
 
     private final List<CertifiedBlock> chain = new ArrayList<>();
     private long leaves;
+
+    @AfterEach
+    void theSumsAreThoseOfTheRuns() throws IOException {
+        SumsOfRuns.agree(ORGANISATION);
+    }
 
     @BeforeEach
     void released() {
@@ -109,6 +119,19 @@ class ProjectionTest {
         assertThat(model.digest(ORGANISATION)).isNotEqualTo(digest);
         project(OF_THE_BRAND);
         assertThat(model.digest(ORGANISATION)).isEqualTo(digest);
+    }
+
+    @Test
+    void aSaleThatIsCorrectedOrReturnedDoesNotCountAndACorrectedReturnCountsAgain() {
+        SignedBatch sold = block(BRAND, new Sell(items(0, 9), LYON));
+        block(BRAND, correction(sold, 0, 1));
+        SignedBatch returned = block(BRAND, new Return(items(5, 8), LYON));
+        block(BRAND, correction(returned, 8, 8));
+        block(BRAND, new Ship(items(0, 1), SHOP, Details.none()));
+        project(OF_THE_BRAND);
+
+        assertThat(DATABASES.of(ORGANISATION, Sql.of("SELECT place, items FROM rm_sale")::sums))
+                .isEqualTo(Map.of("FR-ARA", 5L));
     }
 
     @Test

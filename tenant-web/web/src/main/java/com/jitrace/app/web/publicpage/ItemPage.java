@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
@@ -7,6 +8,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.Translation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
@@ -123,11 +125,15 @@ public final class ItemPage {
     }
 
     public boolean isKnown() {
-        return verdict.item().isPresent();
+        return verdict.item().isPresent() || verdict.product().isPresent();
     }
 
     public String title() {
-        return verdict.product().map(ProductData::name).orElseGet(() -> text.say("page.code", verdict.code()));
+        return productWords().map(Translation::name).orElseGet(() -> text.say("page.code", verdict.code()));
+    }
+
+    private Optional<Translation> productWords() {
+        return verdict.product().map(sheet -> sheet.words(text.language().tag()));
     }
 
     public String brandName() {
@@ -141,7 +147,7 @@ public final class ItemPage {
 
     public List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
-        verdict.product().ifPresent(sheet -> facts.add(new Fact(text.say("fact.product"), sheet.name())));
+        productWords().ifPresent(sheet -> facts.add(new Fact(text.say("fact.product"), sheet.name())));
         if (isKnown()) {
             String domain = verdict.domain().isEmpty() ? "" : " · " + verdict.domain();
             facts.add(new Fact(text.say("fact.brand"), verdict.brand() + domain));
@@ -153,7 +159,7 @@ public final class ItemPage {
 
     /** The brand's description of the product, for comparison with the item. */
     public String description() {
-        return verdict.product().map(ProductData::description).orElse("");
+        return productWords().map(Translation::description).orElse("");
     }
 
     public List<Shown> pictures() {
@@ -162,9 +168,12 @@ public final class ItemPage {
         List<Shown> shown = new ArrayList<>();
         for (String hash : hashes) {
             String address = "/media/" + ref + "/" + hash;
+            // a previewed product may have no codes yet, and so no public address for its pictures
+            boolean preview = verdict.code().equals(Samples.CODE);
+            String inConsole = "/console/picture?hash=" + hash;
             shown.add(new Shown(
-                    address + ".jpg",
-                    address + MediaServlet.SMALL + ".jpg",
+                    preview ? inConsole : address + ".jpg",
+                    preview ? inConsole : address + MediaServlet.SMALL + ".jpg",
                     text.say("page.picture", title(), shown.size() + 1)));
         }
         return shown;
@@ -182,7 +191,7 @@ public final class ItemPage {
     }
 
     public List<String> signs() {
-        return verdict.product().map(ProductData::signs).orElse(List.of());
+        return productWords().map(Translation::signs).orElse(List.of());
     }
 
     public Comparing comparing() {

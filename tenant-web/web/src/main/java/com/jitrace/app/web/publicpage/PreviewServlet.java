@@ -7,6 +7,8 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Packs;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductDrafts;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -30,7 +32,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets a brand preview the page of an item in any state, with texts that are not saved yet. */
+/** Lets a brand preview the page of an item in any state, with a draft or with texts that are not saved yet. */
 @WebServlet("/console/preview")
 public class PreviewServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -58,6 +60,9 @@ public class PreviewServlet extends HttpServlet {
     private transient DesigningProducts designing;
 
     @Inject
+    private transient ProductDrafts drafts;
+
+    @Inject
     public PreviewServlet(Catalogue catalogue, OrderingCodes ordering, CurrentUser user) {
         this.catalogue = catalogue;
         this.ordering = ordering;
@@ -75,11 +80,12 @@ public class PreviewServlet extends HttpServlet {
             return;
         }
         SignedIn who = user.required();
-        Optional<Product> product = product(who, text(request, "product"));
+        Optional<ProductData> draft = drafts.find(text(request, "draft"));
+        Optional<Product> product = draft.isPresent() ? Optional.empty() : product(who, text(request, "product"));
         Samples.Subject subject = new Samples.Subject(
                 who.organisationName(),
                 organisations.find(who.organisation()).map(Organisation::domain).orElse(""),
-                product.map(Product::sheet),
+                draft.or(() -> product.map(Product::sheet)),
                 product.flatMap(this::anyItem),
                 product.map(shown -> designing.sample(shown.id())).orElse(List.of()));
         Language language = ItemServlet.chosen(request);
@@ -103,7 +109,7 @@ public class PreviewServlet extends HttpServlet {
     }
 
     private Optional<IssuedItem> anyItem(Product product) {
-        return ordering.all().stream()
+        return ordering.all(0).stream()
                 .filter(batch -> batch.productId().equals(product.id()))
                 .map(CodeBatch::ref)
                 .flatMap(ref -> decoding.locateFirst(ref).stream())

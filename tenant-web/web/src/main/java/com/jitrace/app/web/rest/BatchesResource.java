@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -19,9 +18,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Batches of codes of the signed-in brand. */
 @Path("batches")
@@ -40,10 +41,12 @@ public class BatchesResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray all() {
+    public Response all(@QueryParam("offset") @Nullable String offset) {
+        Slice slice = Slice.of("batches", offset, OrderingCodes.ROWS_MAX);
+        List<CodeBatch> some = ordering.all(slice.offset());
         JsonArrayBuilder rows = JsonFactory.array();
-        ordering.all().forEach(batch -> rows.add(json(batch)));
-        return rows.build();
+        some.forEach(one -> rows.add(json(one)));
+        return slice.answer(rows.build(), some.size());
     }
 
     /** Orders codes: {@code {"product":"…","count":1000}}. A job computes the commitment and sends the issue; "submission" is then its row. */
@@ -71,7 +74,7 @@ public class BatchesResource {
         return ordering.find(ref).map(batch -> json(batch).build()).orElseThrow(Requests::notFound);
     }
 
-    /** Requests the codes; another user must approve it: {@code {"format":"csv"|"print"|"svg","first":0,"last":99}}, or all codes without a range. */
+    /** Requests the codes; another user must approve it: {@code {"format":"csv"|"print"|"svg"|"pdf"|"zpl","first":0,"last":99}}, or all codes without a range. */
     @POST
     @Path("{ref}/exports")
     @Consumes("application/json")

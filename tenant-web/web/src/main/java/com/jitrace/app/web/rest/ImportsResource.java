@@ -81,7 +81,11 @@ public class ImportsResource {
     @Consumes("application/json")
     public Response mend(@PathParam("id") String id, JsonObject request) {
         return answer(importing.mend(
-                id, Requests.whole(request, "row"), Requests.text(request, "field"), Requests.text(request, "value")));
+                id,
+                List.of(new ImportingMovements.Cell(
+                        Requests.whole(request, "row"),
+                        Requests.text(request, "field"),
+                        Requests.text(request, "value")))));
     }
 
     @GET

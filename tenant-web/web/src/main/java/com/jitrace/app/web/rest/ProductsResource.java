@@ -21,8 +21,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Products of the signed-in brand. */
 @Path("products")
@@ -44,10 +47,12 @@ public class ProductsResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray all() {
+    public Response all(@QueryParam("offset") @Nullable String offset) {
+        Slice slice = Slice.of("products", offset, Catalogue.ROWS_MAX);
+        List<Product> some = catalogue.from(user.required().organisation(), slice.offset());
         JsonArrayBuilder rows = JsonFactory.array();
-        catalogue.all(user.required().organisation()).forEach(product -> rows.add(json(product)));
-        return rows.build();
+        some.forEach(one -> rows.add(json(one)));
+        return slice.answer(rows.build(), some.size());
     }
 
     @GET
@@ -89,7 +94,7 @@ public class ProductsResource {
     @POST
     @Consumes("application/json")
     public Response write(JsonObject request) {
-        return answer(describing.take(SheetJson.draft(request)), "SHEET");
+        return answer(describing.take(SheetJson.draft(request), TranslationsJson.ofProduct(request)), "SHEET");
     }
 
     /** The versions of a product, newest first. */

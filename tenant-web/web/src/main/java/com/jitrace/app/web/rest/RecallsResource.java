@@ -54,7 +54,7 @@ public class RecallsResource {
     /** Requests a recall: the goods with {@code "reason"} and {@code "remedy"}, in words for consumers. */
     @POST
     public Response recall(JsonObject request) {
-        RecallNotice notice = notice(Requests.text(request, "reason"), Requests.text(request, "remedy"));
+        RecallNotice notice = notice(request);
         return answer(recalling.ask(scope(request), notice));
     }
 
@@ -62,7 +62,7 @@ public class RecallsResource {
     @POST
     @Path("contents")
     public Response contents(JsonObject request) {
-        RecallNotice notice = notice(Requests.text(request, "reason"), Requests.text(request, "remedy"));
+        RecallNotice notice = notice(request);
         RecallingContents.Asking asking = contents.ask(Requests.text(request, "of"), notice);
         if (asking instanceof RecallingContents.Asked asked) {
             return Response.accepted(JsonFactory.object()
@@ -135,11 +135,15 @@ public class RecallsResource {
         }
     }
 
-    private static RecallNotice notice(String reason, String remedy) {
+    private static RecallNotice notice(JsonObject request) {
         try {
-            return new RecallNotice(reason, remedy);
+            return words(request, TranslationsJson.read(request, one -> words(one, Map.of())));
         } catch (IllegalArgumentException e) {
             throw Requests.refuse("NOTICE", "Reason and remedy have 1 to 300 characters each.");
         }
+    }
+
+    private static RecallNotice words(JsonObject said, Map<String, RecallNotice> translations) {
+        return new RecallNotice(Requests.text(said, "reason"), Requests.text(said, "remedy"), translations);
     }
 }

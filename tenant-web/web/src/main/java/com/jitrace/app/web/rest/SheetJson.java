@@ -30,7 +30,7 @@ final class SheetJson {
                 media(request));
     }
 
-    private static List<String> texts(JsonObject request, String field) {
+    static List<String> texts(JsonObject request, String field) {
         return request.containsKey(field) ? Requests.texts(request, field) : List.of();
     }
 
@@ -80,7 +80,7 @@ final class SheetJson {
                 .toList();
     }
 
-    private static List<JsonObject> objects(JsonObject request, String field) {
+    static List<JsonObject> objects(JsonObject request, String field) {
         List<JsonObject> objects = new ArrayList<>();
         if (!request.containsKey(field)) {
             return objects;
@@ -122,7 +122,7 @@ final class SheetJson {
                         .add("bytes", file.bytes())
                         .add("title", file.title())
                         .add("language", file.language())));
-        return JsonFactory.object()
+        return TranslationsJson.write(JsonFactory.object(), sheet.translations())
                 .add("name", sheet.name())
                 .add("description", sheet.description())
                 .add("attributes", attributes)

@@ -16,7 +16,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Goods that this organisation holds, expects and has sent; units by id or SSCC. */
 @Path("")
@@ -33,18 +36,25 @@ public class StockResource {
     @GET
     @Path("stock")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public JsonObject stock() {
+    public Response stock(@QueryParam("offset") @Nullable String offset) {
+        Slice slice = Slice.of("stock", offset, GoodsAtHand.ROWS_MAX);
         JsonArrayBuilder underWay = JsonFactory.array();
-        goods.underWay()
+        goods.underWay(slice.offset())
                 .forEach(sent -> underWay.add(lot(sent.lot())
                         .add("to", sent.to())
                         .add("since", sent.since())
                         .add("late", sent.late())));
-        return JsonFactory.object()
-                .add("stock", lots(goods.stock()))
-                .add("incoming", lots(goods.incoming()))
+        JsonObject lists = JsonFactory.object()
+                .add("stock", lots(goods.stock(slice.offset())))
+                .add("incoming", lots(goods.incoming(slice.offset())))
                 .add("underWay", underWay)
                 .build();
+        return slice.answer(
+                lists,
+                lists.values().stream()
+                        .mapToInt(list -> list.asJsonArray().size())
+                        .max()
+                        .orElse(0));
     }
 
     @GET

@@ -271,8 +271,8 @@ class ItemPageTest {
         List<Media> media = List.of(
                 new Media("ab".repeat(32), "application/pdf", 119_700, "Serving and keeping", "en"),
                 new Media("cd".repeat(32), "video/mp4", 4_200_000, "如何开瓶", "zh-CN"));
-        ProductData sheet =
-                new ProductData("Estate Red", "", Map.of(), List.of(), List.of(), List.of(), List.of(), media);
+        ProductData sheet = new ProductData(
+                "Estate Red", "", Map.of(), List.of(), List.of(), List.of(), List.of(), media, Map.of());
         assertThat(Enclosed.of(sheet, "7QK2M", Texts.in(Language.ENGLISH)))
                 .extracting(Enclosed::title, Enclosed::what, Enclosed::address)
                 .containsExactly(

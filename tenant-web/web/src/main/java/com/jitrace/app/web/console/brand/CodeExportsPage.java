@@ -22,8 +22,8 @@ public class CodeExportsPage {
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
-    private @Nullable String link;
-    private String linked = "";
+    private @Nullable List<Download> downloads;
+    private String link = "";
 
     @Inject
     CodeExportsPage(FetchingCodeExports fetching, CurrentUser user, Shell shell) {
@@ -36,7 +36,6 @@ public class CodeExportsPage {
      * An approved export.
      *
      * @param ready whether the file can be downloaded
-     * @param link address of the new link for it, or ""
      */
     public record Row(
             String job,
@@ -47,12 +46,7 @@ public class CodeExportsPage {
             String advice,
             boolean ready,
             String sha256,
-            String until,
-            String link) {
-        public boolean isOpen() {
-            return state.equals("waiting") || state.equals("running");
-        }
-    }
+            String until) {}
 
     public record Download(String batch, String file, String who, String when, int rows, String sha256) {}
 
@@ -63,13 +57,12 @@ public class CodeExportsPage {
 
     public List<Row> all() {
         if (rows == null) {
-            rows = fetching.exports().stream().map(this::row).toList();
+            rows = fetching.exports().stream()
+                    .filter(job -> isShown(job.subject()))
+                    .map(this::row)
+                    .toList();
         }
         return rows;
-    }
-
-    public boolean isMoving() {
-        return all().stream().anyMatch(Row::isOpen);
     }
 
     /** Creates a link, which is shown only in this answer. */
@@ -77,8 +70,7 @@ public class CodeExportsPage {
         FetchingCodeExports.Linking outcome = fetching.link(job);
         if (outcome instanceof FetchingCodeExports.Linked made) {
             link = "/api/v1/exports/links/" + made.token();
-            linked = job;
-            rows = null;
+
             return null;
         }
         return shell.refuse(shell.say(
@@ -86,8 +78,24 @@ public class CodeExportsPage {
                 FetchingCodeExports.LINKS_MAX));
     }
 
+    /** The link that was just made, or "". */
+    public String link() {
+        return link;
+    }
+
     public List<Download> downloads() {
-        return fetching.downloads().stream().map(this::download).toList();
+        if (downloads == null) {
+            downloads = fetching.downloads().stream()
+                    .filter(one -> isShown(one.ref()))
+                    .map(this::download)
+                    .toList();
+        }
+        return downloads;
+    }
+
+    /** The page of an order shows only its own files. */
+    private boolean isShown(String ref) {
+        return shell.parameter("batch").isEmpty() || shell.parameter("batch").equals(ref);
     }
 
     private Download download(CodeDownload row) {
@@ -107,8 +115,7 @@ public class CodeExportsPage {
                 job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument()),
                 file.isPresent(),
                 file.map(Job.Result::sha256).orElse(""),
-                file.map(Job.Result::until).map(shell::minute).orElse(""),
-                linked.equals(job.id()) && link != null ? link : "");
+                file.map(Job.Result::until).map(shell::minute).orElse(""));
     }
 
     /** For example: 500 codes of batch 7F3KQ, items 1–500. */
@@ -116,9 +123,12 @@ public class CodeExportsPage {
         var asked = job.parameters();
         int first = Math.toIntExact(asked.whole("first"));
         int last = Math.toIntExact(asked.whole("last"));
-        boolean labels = asked.text("format").equals("SVG");
+        boolean labels = !asked.text("format").equals("CSV");
         boolean secret = !labels && (asked.get("secret").isEmpty() || asked.whole("secret") == 1);
         return shell.say("export.what", last - first + 1, asked.text("batch"), Numbers.of(first, last)) + " · "
-                + shell.say(labels ? "export.svg" : secret ? "export.csv" : "export.print");
+                + shell.say(
+                        labels
+                                ? "export." + asked.text("format").toLowerCase(Locale.ROOT)
+                                : secret ? "export.csv" : "export.print");
     }
 }

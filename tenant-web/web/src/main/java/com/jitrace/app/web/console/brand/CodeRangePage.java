@@ -49,7 +49,7 @@ public class CodeRangePage {
         String file = secret && format.equals("print") ? "csv" : format;
         ExportingCodes.Asking asking = exporting.ask(wanted.ref(), file, wanted.first(), wanted.last());
         return asking instanceof ExportingCodes.Asked asked
-                ? shell.go("codes", "export.asked", asked.codes(), asked.of())
+                ? shell.go("codes?batch=" + wanted.ref(), "export.asked", asked.codes(), asked.of())
                 : shell.refuse(shell.say(
                         ((ExportingCodes.NotAsked) asking).code(), ((ExportingCodes.NotAsked) asking).argument()));
     }
@@ -59,7 +59,7 @@ public class CodeRangePage {
         return place.unread()
                 ? outcome.noPlace(place)
                 : outcome.tell(
-                        "codes",
+                        "codes?batch=" + wanted.ref(),
                         "release",
                         releasing.release(wanted.ref(), wanted.first(), wanted.last(), place.where()));
     }
@@ -68,11 +68,11 @@ public class CodeRangePage {
         Selection.Range wanted = range.selection();
         if (wanted.ref().isEmpty()
                 || !confirmation.trim().toUpperCase(Locale.ROOT).equals(wanted.ref())) {
-            return shell.refuse(shell.say("cancel.not-confirmed"));
+            return shell.refuseAt("confirmation", shell.say("cancel.not-confirmed"));
         }
         CancellingCodes.Cancellation end = cancelling.cancel(wanted.ref(), wanted.first(), wanted.last());
         return end instanceof CancellingCodes.Waiting waiting
-                ? shell.go("codes", "cancel.sent", waiting.codes())
+                ? shell.go("codes?batch=" + wanted.ref(), "cancel.sent", waiting.codes())
                 : shell.refuse(shell.say(
                         ((CancellingCodes.NotCancelled) end).code(), ((CancellingCodes.NotCancelled) end).argument()));
     }

@@ -1,48 +1,53 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Submissions;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Orders codes and shows the state of the orders. */
 @Named
 @RequestScoped
 public class CodesPage {
-    private static final Set<String> OPEN = Set.of("running", "waiting");
 
     private final OrderingCodes ordering;
-    private final Catalogue catalogue;
+    private final ListingProducts listing;
     private final Submissions submissions;
     private final Jobs jobs;
     private final Shell shell;
 
     @Inject
-    private CurrentUser user;
+    private KnownNames names;
+
+    @Inject
+    private Here here;
 
     private String product = "";
     private int count = 1000;
-    private @Nullable List<Row> batches;
+    private @Nullable ListPage<Row> page;
+    private @Nullable List<Row> opened;
+    private @Nullable Map<String, Long> items;
+    private long left = -1;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    CodesPage(OrderingCodes ordering, Catalogue catalogue, Submissions submissions, Jobs jobs, Shell shell) {
+    CodesPage(OrderingCodes ordering, ListingProducts listing, Submissions submissions, Jobs jobs, Shell shell) {
         this.ordering = ordering;
-        this.catalogue = catalogue;
+        this.listing = listing;
         this.submissions = submissions;
         this.jobs = jobs;
         this.shell = shell;
@@ -56,14 +61,7 @@ public class CodesPage {
      * @param done codes hashed so far, while the job runs
      */
     public record Row(
-            String ref,
-            String product,
-            int count,
-            String when,
-            String state,
-            String stateName,
-            String advice,
-            long done) {
+            String ref, String product, int count, long at, String state, String stateName, String advice, long done) {
         public boolean isThere() {
             return state.equals("final");
         }
@@ -77,49 +75,72 @@ public class CodesPage {
         }
     }
 
+    @PostConstruct
+    void begin() {
+        product = here.text("product");
+    }
+
     public @Nullable String order() {
         OrderingCodes.Order outcome = ordering.order(product, count);
         if (outcome instanceof OrderingCodes.NotOrdered not) {
-            return shell.refuse(shell.say(not.code(), not.argument()));
+            return shell.refuseAt(product.isEmpty() ? "product" : "count", shell.say(not.code(), not.argument()));
         }
         return shell.go("codes", "codes.ordered", count, ((OrderingCodes.Ordered) outcome).ref());
     }
 
     /** Codes that can still be ordered. */
     public long left() {
-        return ordering.left();
+        if (left < 0) {
+            left = ordering.left();
+        }
+        return left;
     }
 
     public int most() {
         return OrderingCodes.CODES_MAX;
     }
 
-    public List<Row> batches() {
-        if (batches == null) {
-            Map<String, String> names = catalogue.all(user.required().organisation()).stream()
-                    .collect(Collectors.toMap(Product::id, Product::name));
-            Map<String, Job> known = jobs.newest().stream().collect(Collectors.toMap(Job::id, Function.identity()));
-            batches = ordering.all().stream()
-                    .map(batch -> row(batch, names, known))
+    public ListPage<Row> page() {
+        if (page == null) {
+            page = rows(listing.orders(here.text("q"), here.text("product"), here.pageNumber()));
+        }
+        return page;
+    }
+
+    /** The order that the address names, if it is on the chain. */
+    public List<Row> opened() {
+        if (opened == null) {
+            opened = ordering.find(here.text("batch")).stream()
+                    .flatMap(one -> rows(ListPage.of(List.of(one), 1)).rows().stream())
+                    .filter(Row::isThere)
                     .toList();
         }
-        return batches;
+        return opened;
     }
 
-    /** The batches on the chain. */
-    public List<Row> there() {
-        return batches().stream().filter(Row::isThere).toList();
+    /** How many items of the opened order have this status. */
+    public long items(String status) {
+        if (items == null) {
+            items = listing.itemsOf(here.text("batch"));
+        }
+        return items.getOrDefault(status, 0L);
     }
 
-    public boolean isWaiting() {
-        return batches().stream().anyMatch(row -> OPEN.contains(row.state()));
+    private ListPage<Row> rows(ListPage<CodeBatch> batches) {
+        List<String> refs = batches.map(CodeBatch::ref).rows();
+        Map<String, KnownNames.BatchProduct> products = names.products(refs);
+        List<String> certified = listing.certified(refs);
+        return batches.map(batch ->
+                row(batch, Objects.requireNonNull(products.get(batch.ref())).name(), certified.contains(batch.ref())));
     }
 
-    private Row row(CodeBatch batch, Map<String, String> names, Map<String, Job> known) {
-        Job job = known.get(batch.jobId());
+    private Row row(CodeBatch batch, String name, boolean certified) {
+        Job job = certified ? null : jobs.find(batch.jobId()).orElse(null);
         String state;
         String advice = "";
-        if (batch.state() == CodeBatch.State.SENT) {
+        if (certified) {
+            state = "final";
+        } else if (batch.state() == CodeBatch.State.SENT) {
             Submissions.Row sent = submissions.of(batch.outboxId());
             state = sent.state();
             advice = sent.advice();
@@ -131,9 +152,9 @@ public class CodesPage {
         }
         return new Row(
                 batch.ref(),
-                names.getOrDefault(batch.productId(), batch.gtin().value()),
+                name,
                 batch.count(),
-                shell.minute(batch.orderedAt()),
+                batch.orderedAt(),
                 state,
                 shell.say("codes.state." + state),
                 advice,

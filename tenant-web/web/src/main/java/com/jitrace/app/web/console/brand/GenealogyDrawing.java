@@ -94,7 +94,7 @@ final class GenealogyDrawing {
                 .append(toY)
                 .append('H')
                 .append(toX)
-                .append("\" fill=\"none\" stroke=\"#4f5761\"")
+                .append("\" fill=\"none\" stroke=\"var(--soft)\"")
                 .append(stop.gone() ? " stroke-dasharray=\"4 4\"" : "")
                 .append("/>");
     }
@@ -115,14 +115,14 @@ final class GenealogyDrawing {
                 .append("\" height=\"")
                 .append(BOX_HEIGHT)
                 .append("\" rx=\"6\" fill=\"")
-                .append(stop.sealed() ? "#e3e8ee" : "#fff")
+                .append(stop.sealed() ? "var(--none-bg)" : "var(--panel)")
                 .append("\" stroke=\"")
-                .append(link ? "#0b57b7" : "#4f5761")
+                .append(link ? "var(--accent)" : "var(--soft)")
                 .append("\"/><text x=\"")
                 .append(x + 8)
                 .append("\" y=\"")
                 .append(y + 20)
-                .append("\" font-size=\"13\" fill=\"#1b1f24\">")
+                .append("\" font-size=\"13\" fill=\"var(--ink)\">")
                 .append(escaped(shortened(stop.label())))
                 .append("</text>")
                 .append(link ? "</a>" : "</g>");

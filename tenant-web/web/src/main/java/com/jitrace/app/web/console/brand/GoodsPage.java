@@ -1,12 +1,13 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.CorrectingRecords;
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.capture.NumberingUnits;
 import com.jitrace.app.goods.capture.Obstacle;
 import com.jitrace.app.goods.capture.PackingItems;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.ReleasingCodes;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.capture.Sscc;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -14,17 +15,21 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.web.console.insight.GoodsList;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Releases, ships, receives, packs, sells and corrects goods. */
+/** Releases, ships, receives, packs and sells goods: rows of a list, or scanned codes. */
 @Named
 @RequestScoped
 public class GoodsPage {
@@ -41,9 +46,6 @@ public class GoodsPage {
     private PackingItems packing;
 
     @Inject
-    private CorrectingRecords correcting;
-
-    @Inject
     private Organisations organisations;
 
     @Inject
@@ -52,16 +54,27 @@ public class GoodsPage {
     @Inject
     private NumberingUnits numbering;
 
+    @Inject
+    private GoodsList list;
+
+    @Inject
+    private LastPlaces places;
+
+    @Inject
+    private Here here;
+
+    @Inject
+    private ReleasingCodes releasing;
+
     private String codes = "";
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
-    private final PlaceForm corrected = new PlaceForm();
     private String to = "";
     private String unit = "";
     private String sscc = "";
-    private long submission;
-    private String confirmation = "";
     private String offered = "";
+    private Optional<Selection> rows = Optional.empty();
+    private @Nullable List<Partners.Addressee> addressees;
 
     @Inject
     GoodsPage(MovingItems moving, Partners partners, HomePage home, CurrentUser user, Shell shell) {
@@ -72,8 +85,55 @@ public class GoodsPage {
         this.shell = shell;
     }
 
+    @PostConstruct
+    void begin() {
+        codes = here.text("scanned");
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+    }
+
+    /** What this person can record for chosen rows. */
+    public List<String> rowActs() {
+        return Stream.of("ship", "receive", "sell", "release", "pack")
+                .filter(act -> !act.equals("ship") || !addressees().isEmpty())
+                .filter(act -> !act.equals("release") || home.isBrand())
+                .toList();
+    }
+
+    /** The same for scanned codes. */
+    public List<String> acts() {
+        return Stream.concat(rowActs().stream(), Stream.of("unpack", "return")).toList();
+    }
+
+    /** Records the chosen act for the chosen rows. */
+    public @Nullable String recordRows() {
+        rows = list.chosen();
+        return rows.isPresent() ? record() : shell.refuse(shell.say("rows.changed"));
+    }
+
+    /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
+    public @Nullable String record() {
+        place.where().ifPresent(places::keep);
+        return switch (here.text("act")) {
+            case "release" -> release();
+            case "ship" -> ship(MovingItems.Opened.ASK);
+            case "receive" -> receive();
+            case "sell" -> sell();
+            case "return" -> takeBack();
+            case "pack" -> pack();
+            case "unpack" -> unpack();
+            default -> shell.refuse(shell.say("rows.no-act"));
+        };
+    }
+
     /** The addressees to which this organisation can ship, by name. */
     public List<Partners.Addressee> addressees() {
+        if (addressees == null) {
+            addressees = readAddressees();
+        }
+        return addressees;
+    }
+
+    private List<Partners.Addressee> readAddressees() {
         SignedIn who = user.required();
         return home.isBrand()
                 ? partners.all(who.organisation()).stream()
@@ -86,12 +146,13 @@ public class GoodsPage {
                         .toList();
     }
 
-    public @Nullable String release() {
-        return at(place, "release", where -> moving.release(selection(), where));
-    }
-
-    public @Nullable String ship() {
-        return ship(MovingItems.Opened.ASK);
+    /** The row of a new order may have more items than one record takes. */
+    private @Nullable String release() {
+        if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
+            Selection.Range all = ranges.getFirst();
+            return at("release", where -> releasing.release(all.ref(), all.first(), all.last(), where));
+        }
+        return at("release", where -> moving.release(contents(), where));
     }
 
     /** Ships cases as a whole when only some of their items are named. */
@@ -106,29 +167,26 @@ public class GoodsPage {
 
     private @Nullable String ship(MovingItems.Opened opened) {
         return to.isEmpty()
-                ? shell.refuse(shell.say("goods.no-addressee"))
-                : at(
-                        place,
-                        "ship",
-                        where -> offering(Obstacle.TORN, SHIP_WHOLE, moving.ship(selection(), to, where, opened)));
+                ? shell.refuseAt("to", shell.say("goods.no-addressee"))
+                : at("ship", where -> offering(Obstacle.TORN, SHIP_WHOLE, moving.ship(contents(), to, where, opened)));
     }
 
-    public @Nullable String receive() {
-        return at(place, "receive", where -> moving.receive(selection(), where));
+    private @Nullable String receive() {
+        return at("receive", where -> moving.receive(contents(), where));
     }
 
-    public @Nullable String sell() {
+    private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
-                ? shell.refuse(shell.say("goods.no-region"))
-                : at(place, "sell", where -> moving.sell(selection(), where.orElseThrow()));
+                ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
+                : at("sell", where -> moving.sell(contents(), where.orElseThrow()));
     }
 
-    public @Nullable String takeBack() {
-        return at(place, "return", where -> moving.takeBack(selection(), where));
+    private @Nullable String takeBack() {
+        return at("return", where -> moving.takeBack(contents(), where));
     }
 
     /** Packs the named goods into a new unit, or into the named one. */
-    public @Nullable String pack() {
+    private @Nullable String pack() {
         return place.unread()
                 ? outcome.noPlace(place)
                 : tell("pack", packing.pack(contents(), named(unit), named(sscc), place.where()));
@@ -173,30 +231,23 @@ public class GoodsPage {
         return recorded;
     }
 
-    public @Nullable String unpack() {
+    private @Nullable String unpack() {
         return place.unread()
                 ? outcome.noPlace(place)
                 : tell("unpack", packing.unpack(contents(), unit, place.where()));
     }
 
-    /** Corrects a record. It needs a typed confirmation, because entries on the chain cannot be deleted. */
-    public @Nullable String correct() {
-        return confirmation.trim().equalsIgnoreCase(shell.say("goods.confirm-word"))
-                ? at(corrected, "correct", where -> correcting.correct(submission, where))
-                : shell.refuse(shell.say("goods.not-confirmed"));
-    }
-
-    private @Nullable String at(PlaceForm place, String act, Function<Optional<PlaceInput>, Recorded> use) {
-        return place.unread() ? outcome.noPlace(place) : outcome.tell("goods", act, use.apply(place.where()));
+    private @Nullable String at(String act, Function<Optional<PlaceInput>, Recorded> use) {
+        return place.unread() ? outcome.noPlace(place) : outcome.tell(here.page(), act, use.apply(place.where()));
     }
 
     private @Nullable String tell(String act, PackingItems.Packed packed) {
         if (packed instanceof PackingItems.Waiting waiting) {
-            return shell.go("goods", "goods.recorded." + act, waiting.items(), waiting.label());
+            return shell.go(here.page(), "goods.recorded." + act, waiting.items(), waiting.label());
         }
         Recorded not = new Recorded.NotRecorded(((PackingItems.NotPacked) packed).troubles());
         return outcome.tell(
-                "goods", act, home.isBrand() ? offering(Obstacle.NOT_RELEASED, RELEASE_AND_PACK, not) : not);
+                here.page(), act, home.isBrand() ? offering(Obstacle.NOT_RELEASED, RELEASE_AND_PACK, not) : not);
     }
 
     private static Optional<String> named(String text) {
@@ -204,11 +255,8 @@ public class GoodsPage {
     }
 
     private Selection contents() {
-        return codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes);
-    }
-
-    private Selection selection() {
-        return codes.isBlank() && !unit.isBlank() ? new Selection.OfUnit(unit) : contents();
+        return rows.orElseGet(
+                () -> codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes));
     }
 
     public RangeForm getRange() {
@@ -217,11 +265,6 @@ public class GoodsPage {
 
     public PlaceForm getPlace() {
         return place;
-    }
-
-    /** The place for a correction, which is a separate form. */
-    public PlaceForm getCorrected() {
-        return corrected;
     }
 
     public String getCodes() {
@@ -254,21 +297,5 @@ public class GoodsPage {
 
     public void setSscc(@Nullable String sscc) {
         this.sscc = sscc == null ? "" : sscc;
-    }
-
-    public long getSubmission() {
-        return submission;
-    }
-
-    public void setSubmission(long submission) {
-        this.submission = submission;
-    }
-
-    public String getConfirmation() {
-        return confirmation;
-    }
-
-    public void setConfirmation(@Nullable String confirmation) {
-        this.confirmation = confirmation == null ? "" : confirmation;
     }
 }

@@ -1,8 +1,14 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.capture.ImportFile;
+import com.jitrace.app.goods.capture.ImportingInBackground;
 import com.jitrace.app.goods.capture.ImportingMovements;
 import com.jitrace.app.goods.capture.RowFault;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -31,14 +37,17 @@ public class ImportPage {
     private final Shell shell;
 
     @Inject
-    private AtHandPage atHand;
+    private Phrases phrases;
+
+    @Inject
+    private Here address;
+
+    @Inject
+    private ImportingInBackground background;
 
     private String id = "";
     private String act = "sell";
     private @Nullable Part file;
-    private int row;
-    private String field = "";
-    private String value = "";
     private boolean leaveOut;
     private Map<String, Integer> columns = new HashMap<>();
     private ImportingMovements.@Nullable Outcome outcome;
@@ -49,8 +58,14 @@ public class ImportPage {
         this.shell = shell;
     }
 
-    /** A faulty cell. */
-    public record Bad(int row, String column, String value, String problem, String suggestion, String field) {}
+    /** A faulty cell; it is {@code certain} when its suggestion is the only value that can be meant. */
+    public record Bad(
+            int row, String column, String value, String problem, String suggestion, String field, boolean certain) {
+        /** The name of the input for its correction. */
+        public String input() {
+            return "cell-" + row + "-" + field;
+        }
+    }
 
     public List<SelectItem> acts() {
         return ImportingMovements.ACTS.stream()
@@ -71,8 +86,20 @@ public class ImportPage {
         return read instanceof ImportingMovements.DryRun run ? here(run.id()) : tell(read);
     }
 
+    /** Takes the corrections that stand beside the faults; an empty one changes nothing. */
     public @Nullable String mend() {
-        return tell(importing.mend(id, row, field, value));
+        return tell(importing.mend(
+                id,
+                faults().stream()
+                        .filter(bad -> !bad.field().isEmpty()
+                                && !address.text(bad.input()).isEmpty())
+                        .map(bad -> new ImportingMovements.Cell(bad.row(), bad.field(), address.text(bad.input())))
+                        .toList()));
+    }
+
+    /** The number of rows without a fault. */
+    public int good() {
+        return run().map(ImportingMovements.DryRun::good).orElse(0);
     }
 
     public @Nullable String map() {
@@ -86,6 +113,10 @@ public class ImportPage {
     }
 
     public @Nullable String commit() {
+        if (good() > ImportingInBackground.ROWS_AT_ONCE_MAX && (leaveOut || faults().isEmpty())) {
+            background.start(run().orElseThrow(), leaveOut);
+            return shell.go("jobs", "import.job");
+        }
         return tell(importing.commit(id, leaveOut));
     }
 
@@ -155,9 +186,10 @@ public class ImportPage {
                 fault.row(),
                 fault.column(),
                 fault.value(),
-                shell.say(fault.textKey(), fault.words(atHand::name)),
+                shell.say(fault.textKey(), fault.words(phrases::party)),
                 fault.suggestion(),
-                named);
+                named,
+                Code.read(fault.suggestion()).isPresent() || Regions.known(fault.suggestion()));
     }
 
     /** The fields that can be assigned to a column. */
@@ -213,30 +245,6 @@ public class ImportPage {
 
     public void setFile(@Nullable Part file) {
         this.file = file;
-    }
-
-    public int getRow() {
-        return row;
-    }
-
-    public void setRow(int row) {
-        this.row = row;
-    }
-
-    public String getField() {
-        return field;
-    }
-
-    public void setField(@Nullable String field) {
-        this.field = field == null ? "" : field;
-    }
-
-    public String getValue() {
-        return value;
-    }
-
-    public void setValue(@Nullable String value) {
-        this.value = value == null ? "" : value;
     }
 
     public boolean isLeaveOut() {

@@ -2,11 +2,11 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.capture.DeliveryComparison;
 import com.jitrace.app.goods.capture.Discrepancy;
-import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.goods.capture.ReceivingGoods;
 import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -20,28 +20,30 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class IncomingPage {
     private final ReceivingGoods receiving;
-    private final MovingItems moving;
     private final Shell shell;
 
     @Inject
     private MovementOutcome outcome;
 
     @Inject
-    private TraceNames names;
+    private LastPlaces places;
 
     private String codes = "";
     private String damaged = "";
     private String missing = "";
-    private String unit = "";
     private final PlaceForm place = new PlaceForm();
     private boolean observe;
     private @Nullable DeliveryComparison comparison;
 
     @Inject
-    IncomingPage(ReceivingGoods receiving, MovingItems moving, Shell shell) {
+    IncomingPage(ReceivingGoods receiving, Shell shell) {
         this.receiving = receiving;
-        this.moving = moving;
         this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     public record Row(String kind, String subject, int items) {}
@@ -60,6 +62,7 @@ public class IncomingPage {
         if (place.unread()) {
             return outcome.noPlace(place);
         }
+        place.where().ifPresent(places::keep);
         ReceivingGoods.Count count = new ReceivingGoods.Count(typed(), lines(damaged), lines(missing), observe);
         ReceivingGoods.Receipt receipt = receiving.receive(count, place.where());
         if (receipt instanceof ReceivingGoods.Received received) {
@@ -69,13 +72,6 @@ public class IncomingPage {
         }
         return outcome.tell(
                 "incoming", "receive", new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
-    }
-
-    /** Receives a whole unit by its label, without a count of its contents. */
-    public @Nullable String receiveUnit() {
-        return place.unread()
-                ? outcome.noPlace(place)
-                : outcome.tell("incoming", "receive", moving.receive(new Selection.OfUnit(unit), place.where()));
     }
 
     /** The scanned texts; scanners may put several codes into one line. */
@@ -118,14 +114,6 @@ public class IncomingPage {
         return Numbers.forPeople(subject);
     }
 
-    public String product(String ref) {
-        return names.productOf(ref);
-    }
-
-    public String numbers(int first, int last) {
-        return Numbers.of(first, last);
-    }
-
     public List<Discrepancy> kept() {
         return receiving.discrepancies();
     }
@@ -152,14 +140,6 @@ public class IncomingPage {
 
     public void setMissing(@Nullable String missing) {
         this.missing = missing == null ? "" : missing;
-    }
-
-    public String getUnit() {
-        return unit;
-    }
-
-    public void setUnit(@Nullable String unit) {
-        this.unit = unit == null ? "" : unit;
     }
 
     public PlaceForm getPlace() {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public class InvitePage {
     private final InvitingPartners inviting;
     private final ShowingPartners showing;
-    private final PartnersPage partners;
+
     private final Shell shell;
     private String name = "";
     private String login = "";
@@ -26,10 +26,10 @@ public class InvitePage {
     private String link = "";
 
     @Inject
-    InvitePage(InvitingPartners inviting, ShowingPartners showing, PartnersPage partners, Shell shell) {
+    InvitePage(InvitingPartners inviting, ShowingPartners showing, Shell shell) {
         this.inviting = inviting;
         this.showing = showing;
-        this.partners = partners;
+
         this.shell = shell;
     }
 
@@ -47,17 +47,8 @@ public class InvitePage {
     }
 
     public List<Sight> sights() {
-        List<PartnersPage.Choice> all = partners.all();
-        return all.stream()
-                .map(one -> {
-                    Set<String> shown = showing.shown(one.party());
-                    return new Sight(
-                            one.name(),
-                            all.stream()
-                                    .filter(other -> shown.contains(other.party()))
-                                    .map(PartnersPage.Choice::name)
-                                    .collect(java.util.stream.Collectors.joining(", ")));
-                })
+        return showing.allShown().entrySet().stream()
+                .map(one -> new Sight(one.getKey(), String.join(", ", one.getValue())))
                 .toList();
     }
 

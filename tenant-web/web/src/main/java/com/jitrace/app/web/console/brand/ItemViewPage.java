@@ -3,10 +3,14 @@ package com.jitrace.app.web.console.brand;
 import com.jitrace.app.goods.capture.GoodsAtHand;
 import com.jitrace.app.goods.capture.KnownItem;
 import com.jitrace.app.goods.capture.KnownItems;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.insight.numbers.SummingUp;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Standings;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,6 +20,8 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +29,12 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ItemViewPage {
+    /** An item by batch and index. Its page does not show the code, which may be a secret still. */
+    private static final Pattern NAME = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
+
     private final KnownItems items;
     private final GoodsAtHand goods;
-    private final AtHandPage atHand;
+    private final Phrases phrases;
     private final Shell shell;
 
     @Inject
@@ -40,25 +49,31 @@ public class ItemViewPage {
     @Inject
     private TracingParts tracing;
 
+    @Inject
+    private SummingUp sums;
+
     private String code = "";
     private @Nullable List<ItemNotices.Said> said;
     private @Nullable Optional<KnownItem> item;
+    private @Nullable Optional<Origin.Stretch> located;
+    private @Nullable List<Step> journey;
     private @Nullable Optional<GoodsAtHand.UnitView> unit;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    ItemViewPage(KnownItems items, GoodsAtHand goods, AtHandPage atHand, Shell shell) {
+    ItemViewPage(KnownItems items, GoodsAtHand goods, Phrases phrases, Shell shell) {
         this.items = items;
         this.goods = goods;
-        this.atHand = atHand;
+        this.phrases = phrases;
         this.shell = shell;
     }
 
-    public record Step(String what, String who, String to, String where, String when, String jump) {}
+    public record Step(String what, String who, String to, String where, long at, String jump) {}
 
     private Optional<KnownItem> item() {
         if (item == null) {
-            item = items.find(code);
+            Matcher name = NAME.matcher(code);
+            item = name.matches() ? items.find(name.group(1), Integer.parseInt(name.group(2))) : items.find(code);
         }
         return item;
     }
@@ -76,6 +91,11 @@ public class ItemViewPage {
 
     public boolean isUnit() {
         return !isItem() && unit().isPresent();
+    }
+
+    public boolean isSold() {
+        return item().filter(known -> known.state().status().equals(ItemState.SOLD))
+                .isPresent();
     }
 
     public String state() {
@@ -96,7 +116,7 @@ public class ItemViewPage {
     }
 
     public String place() {
-        return atHand.place(item().map(known -> Standings.place(known.state()))
+        return phrases.region(item().map(known -> Standings.place(known.state()))
                 .or(() -> unit().map(view -> view.unit().custody().place()))
                 .orElse(""));
     }
@@ -117,8 +137,11 @@ public class ItemViewPage {
 
     /** Batch and index of the item; the typed code does not tell them. */
     private Optional<Origin.Stretch> located() {
-        return item().flatMap(one -> tracing.find(code))
-                .map(origin -> origin.items().get(0));
+        if (located == null) {
+            located = item().flatMap(one -> tracing.find(code))
+                    .map(origin -> origin.items().get(0));
+        }
+        return located;
     }
 
     public String product() {
@@ -155,7 +178,34 @@ public class ItemViewPage {
         return item().map(KnownItem::recalled).orElse(false);
     }
 
+    /** Whether the address has the item's code or link, with which the public page and records can be reached. */
+    public boolean isCoded() {
+        return !NAME.matcher(code).matches();
+    }
+
+    /** The code in groups of five, if the address has it alone. */
+    public String shownCode() {
+        return Code.read(code).filter(read -> isItem()).map(Code::inFives).orElse("");
+    }
+
+    /** How often buyers checked it, as a sentence; "" when this organisation knows of no check. */
+    public String checks() {
+        return located()
+                .map(one -> sums.checksOf(one.ref(), one.span().first()))
+                .filter(history -> history.checks() > 0)
+                .map(history -> shell.say("why.history.repeated", history.checks(), history.regions()))
+                .orElse("");
+    }
+
+    /** Newest first. */
     public List<Step> journey() {
+        if (journey == null) {
+            journey = List.copyOf(oldestFirst().reversed());
+        }
+        return journey;
+    }
+
+    private List<Step> oldestFirst() {
         return item().map(known -> steps(known.journey()))
                 .or(() -> unit().map(view -> view.journey().stream()
                         .map(event -> new Step(
@@ -163,7 +213,7 @@ public class ItemViewPage {
                                 who(event.author()),
                                 who(event.toParty()),
                                 "",
-                                shell.minute(event.blockTime()),
+                                event.blockTime(),
                                 ""))
                         .toList()))
                 .orElse(List.of());
@@ -178,15 +228,15 @@ public class ItemViewPage {
                             shell.say("act." + event.act()),
                             who(event.author()),
                             who(event.toParty()),
-                            event.region().isEmpty() ? "" : atHand.place(event.region()),
-                            shell.minute(event.happenedAt()),
+                            event.region().isEmpty() ? "" : phrases.region(event.region()),
+                            event.happenedAt(),
                             jumps.getOrDefault(i, ""));
                 })
                 .toList();
     }
 
     private String who(String party) {
-        return party.isEmpty() ? "" : items.isOwn(party) ? shell.organisation() : atHand.name(party);
+        return party.isEmpty() ? "" : phrases.party(party);
     }
 
     public String getCode() {

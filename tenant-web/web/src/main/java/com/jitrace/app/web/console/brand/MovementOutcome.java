@@ -6,6 +6,7 @@ import com.jitrace.app.goods.capture.NamedGoods;
 import com.jitrace.app.goods.capture.Obstacle;
 import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.capture.RefusedRecords;
+import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,12 +19,12 @@ class MovementOutcome {
     private static final int TROUBLES_SHOWN_MAX = 10;
 
     private final Shell shell;
-    private final AtHandPage atHand;
+    private final Phrases phrases;
 
     @Inject
-    MovementOutcome(Shell shell, AtHandPage atHand) {
+    MovementOutcome(Shell shell, Phrases phrases) {
         this.shell = shell;
-        this.atHand = atHand;
+        this.phrases = phrases;
     }
 
     /** Goes to the page with a message about the act, or stays and shows what is wrong. */
@@ -46,7 +47,7 @@ class MovementOutcome {
     }
 
     private String sentence(Hindrance hindrance) {
-        String other = hindrance.why() == Obstacle.UNDER_WAY ? atHand.name(hindrance.other()) : hindrance.other();
+        String other = hindrance.why() == Obstacle.UNDER_WAY ? phrases.party(hindrance.other()) : hindrance.other();
         return shell.say(
                 hindrance.why().code(),
                 name(hindrance.goods()),
@@ -81,8 +82,9 @@ class MovementOutcome {
         String near = place.meant().stream()
                 .map(code -> code + " · " + Regions.name(code, shell.text().language()))
                 .collect(Collectors.joining("; "));
-        String typed = place.getRegion().isBlank() ? place.getCity() : place.getRegion();
-        return shell.refuse(
+        String typed = place.typed();
+        return shell.refuseAt(
+                shell.parameter("place-field"),
                 near.isEmpty() ? shell.say("goods.place-unknown", typed) : shell.say("goods.place-which", typed, near));
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.web.console.insight.ProductList;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.Act;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,14 +21,13 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The brand's partners and their authorisations. */
+/** Authorises one of the brand's partners. */
 @Named
 @RequestScoped
 public class PartnersPage {
@@ -39,7 +38,7 @@ public class PartnersPage {
 
     private final Partners partners;
     private final Authorising authorising;
-    private final Catalogue catalogue;
+    private final ProductList catalogue;
     private final CurrentUser user;
     private final Shell shell;
 
@@ -53,13 +52,11 @@ public class PartnersPage {
     private String regions = "";
     private String from = "";
     private int days = 365;
-    private String chosen = "";
-    private String typed = "";
-    private @Nullable List<Row> rows;
+    private @Nullable List<Choice> all;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    PartnersPage(Partners partners, Authorising authorising, Catalogue catalogue, CurrentUser user, Shell shell) {
+    PartnersPage(Partners partners, Authorising authorising, ProductList catalogue, CurrentUser user, Shell shell) {
         this.partners = partners;
         this.authorising = authorising;
         this.catalogue = catalogue;
@@ -69,25 +66,18 @@ public class PartnersPage {
 
     public record Choice(String party, String name) {}
 
-    /**
-     * An authorisation for the list.
-     *
-     * @param state in-force, later, over or revoked
-     */
-    public record Row(
-            String id,
-            String to,
-            String acts,
-            String products,
-            String regions,
-            String from,
-            String until,
-            String state) {}
+    @PostConstruct
+    void prefill() {
+        partner = shell.parameter("partner");
+    }
 
     public List<Choice> all() {
-        return partners.all(user.required().organisation()).stream()
-                .map((Partner found) -> new Choice(found.partyId(), found.name()))
-                .toList();
+        if (all == null) {
+            all = partners.all(user.required().organisation()).stream()
+                    .map((Partner found) -> new Choice(found.partyId(), found.name()))
+                    .toList();
+        }
+        return all;
     }
 
     public List<Choice> actChoices() {
@@ -97,7 +87,7 @@ public class PartnersPage {
     }
 
     public List<Choice> productChoices() {
-        return catalogue.all(user.required().organisation()).stream()
+        return catalogue.names().stream()
                 .map(product -> new Choice(product.id(), product.name()))
                 .toList();
     }
@@ -111,57 +101,10 @@ public class PartnersPage {
                 .toList();
     }
 
-    public List<Row> authorisations() {
-        if (rows == null) {
-            Map<String, String> names = all().stream().collect(Collectors.toMap(Choice::party, Choice::name));
-            Map<String, String> goods =
-                    productChoices().stream().collect(Collectors.toMap(Choice::party, Choice::name));
-            rows = authorising.all().stream()
-                    .map(auth -> row(auth, names, goods))
-                    .toList();
-        }
-        return rows;
-    }
-
-    /** Authorisations that can be revoked. */
-    public List<Row> revocable() {
-        return authorisations().stream()
-                .filter(row -> row.state().equals("in-force") || row.state().equals("later"))
-                .toList();
-    }
-
-    private Row row(CertifiedAuthorisation auth, Map<String, String> names, Map<String, String> goods) {
-        return new Row(
-                auth.id(),
-                names.getOrDefault(auth.toParty(), auth.toParty()),
-                auth.acts().stream().map(act -> shell.say("may." + act)).collect(Collectors.joining(", ")),
-                auth.products().contains("*")
-                        ? shell.say("partners.all-products")
-                        : auth.products().stream()
-                                .map(id -> goods.getOrDefault(id, id))
-                                .collect(Collectors.joining("; ")),
-                auth.regions().contains("*")
-                        ? shell.say("partners.everywhere")
-                        : auth.regions().stream()
-                                .map(code -> Regions.name(code, shell.text().language()))
-                                .collect(Collectors.joining("; ")),
-                shell.minute(auth.from()),
-                shell.minute(auth.until()),
-                state(auth));
-    }
-
-    private String state(CertifiedAuthorisation auth) {
-        if (auth.revoked()) {
-            return "gone";
-        }
-        long now = clock.millis();
-        return now > auth.until() ? "over" : now < auth.from() ? "later" : "in-force";
-    }
-
     public @Nullable String authorise() {
         Optional<Set<String>> where = where();
         if (where.isEmpty()) {
-            return shell.refuse(shell.say("partners.regions-bad"));
+            return shell.refuseAt("regions", shell.say("partners.regions-bad"));
         }
         Optional<Long> begin = begin();
         boolean known = all().stream().anyMatch(choice -> choice.party().equals(partner));
@@ -176,7 +119,7 @@ public class PartnersPage {
                 || days < 1
                 || days > DAYS_MAX
                 || begin.isEmpty()) {
-            return shell.refuse(shell.say("partners.incomplete"));
+            return shell.refuseAt(known ? "" : "partner", shell.say("partners.incomplete"));
         }
         authorising.authorise(
                 partner,
@@ -216,22 +159,6 @@ public class PartnersPage {
         } catch (DateTimeParseException unreadable) {
             return Optional.empty();
         }
-    }
-
-    /** Revokes the chosen authorisation after the partner's name was typed as a confirmation. */
-    public @Nullable String revoke() {
-        Optional<Row> row =
-                revocable().stream().filter(one -> one.id().equals(chosen)).findFirst();
-        if (row.isEmpty() || !row.get().to().equalsIgnoreCase(typed.trim())) {
-            return shell.refuse(shell.say("partners.not-confirmed"));
-        }
-        authorising.revoke(chosen);
-        return shell.go("partners", "partners.revoked");
-    }
-
-    /** An authorisation in one line, for the selection list. */
-    public String line(Row row) {
-        return Stream.of(row.to(), row.acts(), row.regions()).collect(Collectors.joining(" · "));
     }
 
     public String getPartner() {
@@ -288,21 +215,5 @@ public class PartnersPage {
 
     public void setDays(int days) {
         this.days = days;
-    }
-
-    public String getChosen() {
-        return chosen;
-    }
-
-    public void setChosen(@Nullable String chosen) {
-        this.chosen = chosen == null ? "" : chosen;
-    }
-
-    public String getTyped() {
-        return typed;
-    }
-
-    public void setTyped(@Nullable String typed) {
-        this.typed = typed == null ? "" : typed;
     }
 }

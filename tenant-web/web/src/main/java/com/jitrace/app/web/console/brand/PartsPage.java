@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partners;
@@ -9,6 +8,7 @@ import com.jitrace.app.supply.part.Specification;
 import com.jitrace.app.supply.part.SpecificationText;
 import com.jitrace.app.supply.part.Specifying;
 import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.web.console.insight.ProductList;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class PartsPage {
     private final Specifying specifying;
     private final Allotting allotting;
-    private final Catalogue catalogue;
+    private final ProductList catalogue;
     private final CurrentUser user;
     private final Shell shell;
 
@@ -43,7 +43,7 @@ public class PartsPage {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    PartsPage(Specifying specifying, Allotting allotting, Catalogue catalogue, CurrentUser user, Shell shell) {
+    PartsPage(Specifying specifying, Allotting allotting, ProductList catalogue, CurrentUser user, Shell shell) {
         this.specifying = specifying;
         this.allotting = allotting;
         this.catalogue = catalogue;
@@ -75,7 +75,7 @@ public class PartsPage {
     }
 
     public List<SelectItem> products() {
-        return catalogue.all(user.required().organisation()).stream()
+        return catalogue.names().stream()
                 .map(one -> new SelectItem(one.id(), one.name()))
                 .toList();
     }

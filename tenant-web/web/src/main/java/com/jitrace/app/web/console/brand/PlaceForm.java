@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.brand;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.text.Language;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +13,32 @@ public final class PlaceForm {
     private String region = "";
     private String city = "";
 
+    /** The texts that the form began with. */
+    private List<String> shown = List.of("", "");
+
     /** The place; empty when none was typed, or when {@link #unread}. */
     Optional<PlaceInput> where() {
-        return known().flatMap(code -> PlaceInput.read(code, city));
+        return known().filter(code -> !hasMovedOn()).flatMap(code -> PlaceInput.read(code, city));
+    }
+
+    void show(PlaceInput place, Language language) {
+        region = place.region() + " · " + Regions.name(place.region(), language);
+        city = place.city();
+        shown = List.of(region, city);
+    }
+
+    /** Whether the person left the region that was filled in, and typed a city that lies only elsewhere. */
+    private boolean hasMovedOn() {
+        if (region.isBlank() || !region.equals(shown.getFirst()) || city.equals(shown.getLast())) {
+            return false;
+        }
+        List<Cities.City> cities = Cities.called(city);
+        return !cities.isEmpty() && cities.stream().noneMatch(one -> region.startsWith(one.region() + " "));
+    }
+
+    /** The text that was not understood. */
+    String typed() {
+        return region.isBlank() || hasMovedOn() ? city : region;
     }
 
     /** Whether the typed text names no place, or several. */
@@ -23,23 +47,29 @@ public final class PlaceForm {
         return typed && where().isEmpty();
     }
 
-    /** Similar places, best first. */
+    /** The regions with a city of the typed name, else similar regions; best first. */
     List<String> meant() {
-        return region.isBlank()
-                ? Cities.named(city).stream()
-                        .map(Cities.City::region)
-                        .filter(code -> !code.isEmpty())
-                        .distinct()
-                        .toList()
-                : Regions.nearest(region);
+        List<String> withCity = regionsOfCity();
+        return withCity.isEmpty() && !region.isBlank() ? Regions.nearest(region) : withCity;
+    }
+
+    /** A city may stand in the region's field, but only with its whole name, and only if no region is called so. */
+    private List<String> regionsOfCity() {
+        List<Cities.City> cities = region.isBlank() || hasMovedOn()
+                ? Cities.named(city)
+                : Regions.named(region).isEmpty() ? Cities.called(region) : List.of();
+        return cities.stream()
+                .map(Cities.City::region)
+                .filter(code -> !code.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private Optional<String> known() {
-        if (!region.isBlank()) {
-            return Regions.read(region);
-        }
-        List<String> regions = meant();
-        return regions.size() == 1 ? Optional.of(regions.get(0)) : Optional.empty();
+        return (region.isBlank() ? Optional.<String>empty() : Regions.read(region))
+                .or(() -> Optional.of(regionsOfCity())
+                        .filter(regions -> regions.size() == 1)
+                        .map(List::getFirst));
     }
 
     public String getRegion() {

@@ -1,14 +1,16 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Link;
 import com.jitrace.app.goods.catalogue.Packs;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductDrafts;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.RowProblem;
+import com.jitrace.app.goods.catalogue.Translation;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Submissions;
@@ -19,10 +21,14 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Edits the data of one product; every save is a new version. */
+/** Edits the data of one product; they are kept as a draft, or published as a new version. */
 @Named
 @ViewScoped
 public class ProductPage implements Serializable {
@@ -53,6 +59,9 @@ public class ProductPage implements Serializable {
     @Inject
     private Shell shell;
 
+    @Inject
+    private ProductDrafts drafts;
+
     private String id = "";
     private String gtin = "";
     private String name = "";
@@ -61,61 +70,13 @@ public class ProductPage implements Serializable {
     private Map<String, @Nullable String> attributes = new TreeMap<>();
     private List<VendorRow> vendors = new ArrayList<>();
     private List<LinkRow> links = new ArrayList<>();
+    private List<TranslationRow> translations = TranslationRow.of(Map.of());
+
+    /** The GTIN of the draft in the form, or "". */
+    private String drafted = "";
+
+    private boolean published;
     private transient @Nullable List<AttributeForm> forms;
-
-    /** A row for a vendor in the form. */
-    public static class VendorRow implements Serializable {
-        private static final long serialVersionUID = 1L;
-        private String name = "";
-        private String region = "";
-        private String city = "";
-        private String link = "";
-
-        static VendorRow of(ProductData.Vendor vendor) {
-            VendorRow row = new VendorRow();
-            row.name = vendor.name();
-            row.region = vendor.region();
-            row.city = vendor.city();
-            row.link = vendor.link();
-            return row;
-        }
-
-        ProductForm.Vendor draft() {
-            return new ProductForm.Vendor(name, Regions.read(region).orElse(region), city, link);
-        }
-
-        public String getName() {
-            return name;
-        }
-
-        public void setName(@Nullable String name) {
-            this.name = text(name);
-        }
-
-        public String getRegion() {
-            return region;
-        }
-
-        public void setRegion(@Nullable String region) {
-            this.region = text(region);
-        }
-
-        public String getCity() {
-            return city;
-        }
-
-        public void setCity(@Nullable String city) {
-            this.city = text(city);
-        }
-
-        public String getLink() {
-            return link;
-        }
-
-        public void setLink(@Nullable String link) {
-            this.link = text(link);
-        }
-    }
 
     public record TypeChoice(String id, String name) {}
 
@@ -126,14 +87,24 @@ public class ProductPage implements Serializable {
         if (!vendors.isEmpty()) {
             return;
         }
-        catalogue.find(user.required().organisation(), id).ifPresentOrElse(this::show, () -> id = "");
+        Optional<Product> known = catalogue.find(user.required().organisation(), id);
+        published = known.isPresent();
+        gtin = known.map(Product::gtin).orElse(shell.parameter("draft"));
+        Optional<ProductData> draft = isEditing() ? drafts.find(gtin) : Optional.empty();
+        drafted = draft.isPresent() ? gtin : "";
+        draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
+        if (gtin.isEmpty() && !shell.parameter("example").isEmpty()) {
+            gtin = describing.firstGtin();
+            name = shell.say("first.example.name");
+            description = shell.say("first.example.description");
+            signs = shell.say("first.example.sign");
+        }
         addVendor();
         addLink();
     }
 
-    private void show(Product product) {
-        ProductData sheet = product.sheet();
-        gtin = product.gtin();
+    private void show(ProductData sheet) {
+        translations = TranslationRow.of(sheet.translations());
         name = sheet.name();
         description = sheet.description();
         signs = String.join("\n", sheet.signs());
@@ -164,6 +135,27 @@ public class ProductPage implements Serializable {
     }
 
     public @Nullable String save() {
+        return send(describing::take, described -> {
+            drafts.discard(drafted);
+            return shell.go(
+                    "products", described.products() > 0 ? "product.saved" : "products.nothing-new", name.strip());
+        });
+    }
+
+    /** Keeps the form as a draft, and opens that with its preview. */
+    public @Nullable String keep() {
+        return send(describing::keepAsDraft, kept -> {
+            String now = Gtin.read(gtin).orElseThrow().value();
+            if (!now.equals(drafted)) {
+                drafts.discard(drafted);
+            }
+            return shell.go(published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
+        });
+    }
+
+    private @Nullable String send(
+            BiFunction<ProductForm, Map<String, Translation>, DescribingProducts.Import> use,
+            Function<DescribingProducts.Described, String> next) {
         // also uploads a file that was chosen but not added yet
         boolean complete = pictures.finish() & files.finish();
         if (!complete) {
@@ -179,13 +171,19 @@ public class ProductPage implements Serializable {
                 vendors.stream().map(VendorRow::draft).toList(),
                 links.stream().map(LinkRow::draft).toList(),
                 files.drafts());
-        DescribingProducts.Import outcome = describing.take(draft);
+        DescribingProducts.Import outcome = use.apply(
+                draft,
+                translations.stream()
+                        .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
         if (outcome instanceof DescribingProducts.Faulty faulty) {
-            faulty.problems().forEach(problem -> shell.refuse(sentence(problem)));
+            faulty.problems().forEach(problem -> shell.refuseAt(field(problem.column()), sentence(problem)));
             return null;
         }
-        boolean changed = ((DescribingProducts.Described) outcome).products() > 0;
-        return shell.go("products", changed ? "product.saved" : "products.nothing-new", name.strip());
+        return next.apply((DescribingProducts.Described) outcome);
+    }
+
+    private static String field(String column) {
+        return column.contains(".") ? "a-" + column.replace('.', '-') : column;
     }
 
     /** The attributes with a value; Faces gives null for a list without a selection. */
@@ -223,7 +221,7 @@ public class ProductPage implements Serializable {
     }
 
     public List<VersionRow> versions() {
-        return id.isEmpty()
+        return !published
                 ? List.of()
                 : describing.versions(id).stream()
                         .map(version -> {
@@ -240,7 +238,20 @@ public class ProductPage implements Serializable {
     }
 
     public boolean isNew() {
-        return id.isEmpty();
+        return !published;
+    }
+
+    /** A published product is read as facts until the person wants to change it. */
+    public boolean isEditing() {
+        return !published || shell.parameter("tab").equals("change");
+    }
+
+    public String drafted() {
+        return drafted;
+    }
+
+    public List<TranslationRow> getTranslations() {
+        return translations;
     }
 
     public List<VendorRow> getVendors() {

@@ -1,11 +1,9 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Packs;
-import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductDrafts;
 import com.jitrace.app.goods.catalogue.RowProblem;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,45 +15,32 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the products, and imports a catalogue file. */
+/** Imports a catalogue file, and throws drafts away. */
 @Named
 @RequestScoped
 public class ProductsPage {
     private static final int FILE_BYTES_MAX = 2 << 20;
-    private final Catalogue catalogue;
+    private final ProductDrafts drafts;
     private final DescribingProducts describing;
     private final Packs packs;
-    private final CurrentUser user;
     private final Shell shell;
     private @Nullable Part file;
-    private @Nullable List<Row> products;
     private List<Bad> problems = List.of();
 
     @Inject
-    ProductsPage(Catalogue catalogue, DescribingProducts describing, Packs packs, CurrentUser user, Shell shell) {
-        this.catalogue = catalogue;
+    ProductsPage(ProductDrafts drafts, DescribingProducts describing, Packs packs, Shell shell) {
+        this.drafts = drafts;
         this.describing = describing;
         this.packs = packs;
-        this.user = user;
         this.shell = shell;
-    }
-
-    public record Row(String id, String gtin, String name) {
-        static Row of(Product product) {
-            return new Row(product.id(), product.gtin(), product.name());
-        }
     }
 
     /** A faulty row of the file, and what to do. */
     public record Bad(int row, String column, String value, String advice) {}
 
-    public List<Row> products() {
-        if (products == null) {
-            products = catalogue.all(user.required().organisation()).stream()
-                    .map(Row::of)
-                    .toList();
-        }
-        return products;
+    public String discard(String gtin) {
+        drafts.discard(gtin);
+        return shell.go("products", "draft.discarded");
     }
 
     public @Nullable String check() {

@@ -26,6 +26,9 @@ public class QualityNoticePage {
     private final Shell shell;
 
     @Inject
+    private RecallWordsForm wordsForm;
+
+    @Inject
     private TraceNames names;
 
     private String reason = "";
@@ -148,13 +151,11 @@ public class QualityNoticePage {
     }
 
     public @Nullable String recall() {
-        RecallNotice notice;
-        try {
-            notice = new RecallNotice(reason.trim(), remedy.trim());
-        } catch (IllegalArgumentException e) {
+        Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
+        if (notice.isEmpty()) {
             return shell.refuse(shell.say("recalls.words", RecallsPage.CHARACTERS_MAX));
         }
-        return tell(handling.askRecall(id(), notice), "quality.recall-done");
+        return tell(handling.askRecall(id(), notice.get()), "quality.recall-done");
     }
 
     public @Nullable String close() {

@@ -6,6 +6,7 @@ import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Requests the recall of everything that contains a part, a lot or a batch. */
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public class RecallContentsPage {
     private final RecallingContents recalling;
     private final Shell shell;
+
+    @Inject
+    private RecallWordsForm wordsForm;
+
     private String of = "";
     private String reason = "";
     private String remedy = "";
@@ -29,13 +34,11 @@ public class RecallContentsPage {
         if (of.isBlank() || !confirmation.trim().equals(of.trim())) {
             return shell.refuse(shell.say("recalls.contents.not-confirmed"));
         }
-        RecallNotice notice;
-        try {
-            notice = new RecallNotice(reason.trim(), remedy.trim());
-        } catch (IllegalArgumentException e) {
+        Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
+        if (notice.isEmpty()) {
             return shell.refuse(shell.say("recalls.words", RecallsPage.CHARACTERS_MAX));
         }
-        RecallingContents.Asking asking = recalling.ask(of.trim(), notice);
+        RecallingContents.Asking asking = recalling.ask(of.trim(), notice.get());
         return asking instanceof RecallingContents.Asked asked
                 ? shell.go(
                         "recalls",

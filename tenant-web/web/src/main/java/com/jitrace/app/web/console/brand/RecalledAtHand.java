@@ -20,13 +20,13 @@ import java.util.Map;
 public class RecalledAtHand implements WorkWaiting {
     private record Notice(OrganisationId brand, String product, RecalledGoods.Words words) {}
 
-    private final AtHandPage atHand;
+    private final RecalledGoods recalled;
     private final Catalogue catalogue;
     private final Shell shell;
 
     @Inject
-    RecalledAtHand(AtHandPage atHand, Catalogue catalogue, Shell shell) {
-        this.atHand = atHand;
+    RecalledAtHand(RecalledGoods recalled, Catalogue catalogue, Shell shell) {
+        this.recalled = recalled;
         this.catalogue = catalogue;
         this.shell = shell;
     }
@@ -37,12 +37,15 @@ public class RecalledAtHand implements WorkWaiting {
             return List.of();
         }
         Map<Notice, Integer> notices = new LinkedHashMap<>();
-        atHand.recalledByOthers().stream()
+        recalled.ofOthers().stream()
                 .filter(goods -> goods.inHand() > 0)
                 .forEach(goods -> notices.merge(
                         new Notice(goods.brand(), goods.productId(), goods.words()), goods.inHand(), Integer::sum));
         return notices.entrySet().stream()
-                .map(one -> new Todo(sentence(one.getKey(), one.getValue()), "/console/goods.xhtml#stock", true))
+                .map(one -> new Todo(
+                        sentence(one.getKey(), one.getValue()),
+                        who.has(Role.DISTRIBUTOR) ? "/console/questions.xhtml" : "/console/goods.xhtml",
+                        true))
                 .toList();
     }
 

@@ -1,23 +1,18 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.capture.Lots;
-import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.Effect;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -26,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.hibernate.Session;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Requests a recall in two steps: see its effect, then confirm it by typing. Another administrator decides. */
@@ -34,25 +30,17 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class RecallsPage {
     static final int CHARACTERS_MAX = 300;
+    private static final Pattern ITEM = Pattern.compile("([0-9A-Z]{5}) ([0-9]{1,8})");
     private static final int ITEMS_MAX = (1 << 26) - 1;
 
     private final Recalling recalling;
-    private final Databases databases;
-    private final ReadModel model;
+    private final Phrases phrases;
+    private final RecallWordsForm words;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
     private Catalogue catalogue;
-
-    @Inject
-    private Partners partners;
-
-    @Inject
-    private Lots lots;
-
-    @Inject
-    private UnitLabels units;
 
     private String product = "";
     private String batch = "";
@@ -65,54 +53,22 @@ public class RecallsPage {
     private @Nullable Effect effect;
 
     @Inject
-    RecallsPage(Recalling recalling, Databases databases, ReadModel model, CurrentUser user, Shell shell) {
+    RecallsPage(Recalling recalling, Phrases phrases, RecallWordsForm words, CurrentUser user, Shell shell) {
         this.recalling = recalling;
-        this.databases = databases;
-        this.model = model;
+        this.phrases = phrases;
+        this.words = words;
         this.user = user;
         this.shell = shell;
     }
 
-    public record Row(long id, String target, String when, boolean lifted) {}
-
-    public List<Row> recalls() {
-        Map<String, String> names = names();
-        databases.of(user.required().organisation(), session -> {
-            flags(session).stream().map(flag -> flag.target()).forEach(target -> {
-                if (target.scope().equals("lot")) {
-                    lots.label(session, target.target()).ifPresent(label -> names.put(target.target(), label));
-                } else if (target.scope().equals("unit")) {
-                    units.sscc(session, target.target()).ifPresent(sscc -> names.put(target.target(), sscc));
-                }
-            });
-            return true;
-        });
-        return flags().stream()
-                .map(flag ->
-                        new Row(flag.leafIndex(), target(flag, names), shell.minute(flag.blockTime()), flag.lifted()))
-                .toList();
-    }
-
-    private List<RecallFlag> flags() {
-        return databases.of(user.required().organisation(), this::flags);
-    }
-
-    private List<RecallFlag> flags(Session session) {
-        return model.recalls(session);
-    }
-
-    private Map<String, String> names() {
-        Map<String, String> names = new TreeMap<>();
-        for (Product one : catalogue.all(user.required().organisation())) {
-            names.put(one.id(), one.name());
+    @PostConstruct
+    void begin() {
+        product = shell.parameter("product");
+        Matcher item = ITEM.matcher(shell.parameter("item"));
+        if (item.matches()) {
+            batch = item.group(1);
+            first = Integer.valueOf(item.group(2));
         }
-        return names;
-    }
-
-    private static String target(RecallFlag flag, Map<String, String> names) {
-        RecallFlag.Target target = flag.target();
-        String name = names.getOrDefault(target.target(), target.target());
-        return target.scope().equals("items") ? name + " " + (target.first() + 1) + "–" + (target.last() + 1) : name;
     }
 
     /** Shows the effect of the recall; writes nothing. */
@@ -128,32 +84,15 @@ public class RecallsPage {
         }
         effect = recalling.simulate(scope.get()).orElse(null);
         if (!confirmation.trim().equalsIgnoreCase(word())) {
-            return shell.refuse(shell.say("recalls.not-confirmed", word()));
+            return shell.refuseAt("confirmation", shell.say("recalls.not-confirmed", word()));
         }
-        if (isUnusable(reason) || isUnusable(remedy)) {
-            return shell.refuse(shell.say("recalls.words", CHARACTERS_MAX));
+        Optional<RecallNotice> notice = words.notice(reason, remedy);
+        if (notice.isEmpty()) {
+            return shell.refuseAt(reason.isBlank() ? "reason" : "remedy", shell.say("recalls.words", CHARACTERS_MAX));
         }
-        return told(recalling.ask(scope.get(), new RecallNotice(reason.trim(), remedy.trim())), "recalls.asked");
-    }
-
-    public @Nullable String lift(long id) {
-        Optional<RecallFlag> flag = flags().stream()
-                .filter(one -> one.leafIndex() == id && !one.lifted())
-                .findFirst();
-        return flag.isEmpty()
-                ? shell.refuse(shell.say("recall.unknown-goods"))
-                : told(recalling.askToLift(scope(flag.get().target())), "recalls.lift-asked");
-    }
-
-    private static Scope scope(RecallFlag.Target target) {
-        return switch (target.scope()) {
-            case "product" -> new Scope.OfProduct(target.target());
-            case "batch" -> new Scope.OfBatch(target.target());
-            case "lot" -> new Scope.OfLot(target.target());
-            case "unit" -> new Scope.OfUnit(target.target());
-            default ->
-                new Scope.OfItems(List.of(new BatchItems(target.target(), Ranges.of(target.first(), target.last()))));
-        };
+        return recalling.ask(scope.get(), notice.get()) instanceof Recalling.NotAsked not
+                ? shell.refuse(shell.say(not.code()))
+                : shell.go("recalls", "recalls.asked");
     }
 
     private Optional<Scope> scope() {
@@ -187,16 +126,6 @@ public class RecallsPage {
                 : batch;
     }
 
-    private @Nullable String told(Recalling.Asking asking, String key) {
-        return asking instanceof Recalling.NotAsked not
-                ? shell.refuse(shell.say(not.code()))
-                : shell.go("recalls", key);
-    }
-
-    private static boolean isUnusable(String words) {
-        return words.isBlank() || words.trim().length() > CHARACTERS_MAX;
-    }
-
     /** The effect in words, the most important numbers first; empty before the first step. */
     public List<ReachLines.Line> lines() {
         Effect known = effect;
@@ -214,7 +143,9 @@ public class RecallsPage {
         lines.add(new ReachLines.Line(shell.say("recalls.reach.not-released"), known.notReleased()));
         lines.add(new ReachLines.Line(shell.say("recalls.reach.built-in"), known.builtIn()));
         lines.add(new ReachLines.Line(shell.say("recalls.reach.cancelled"), known.cancelled()));
-        return lines;
+        return lines.stream()
+                .filter(line -> line.items() > 0 || line.equals(lines.getFirst()))
+                .toList();
     }
 
     private String place(String region) {
@@ -224,14 +155,9 @@ public class RecallsPage {
     }
 
     private Map<String, Long> holders(Effect known) {
-        OrganisationId brand = user.required().organisation();
-        return databases.of(brand, session -> {
-            Map<String, Long> names = new TreeMap<>();
-            known.held()
-                    .forEach((party, items) ->
-                            names.merge(partners.name(session, party).orElse(shell.organisation()), items, Long::sum));
-            return names;
-        });
+        Map<String, Long> names = new TreeMap<>();
+        known.held().forEach((party, items) -> names.merge(phrases.party(party), items, Long::sum));
+        return names;
     }
 
     public String getProduct() {

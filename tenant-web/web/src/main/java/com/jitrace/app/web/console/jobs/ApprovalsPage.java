@@ -38,14 +38,14 @@ public class ApprovalsPage {
             String id,
             String what,
             String askedBy,
-            String when,
+            long at,
             String state,
             String stateName,
             String decided,
             boolean mine,
             boolean open) {}
 
-    public List<Row> all() {
+    private List<Row> all() {
         if (rows == null) {
             rows = twoPersons.all().stream().map(this::row).toList();
         }
@@ -89,7 +89,7 @@ public class ApprovalsPage {
                 request.id(),
                 shell.say("approval.what." + request.kind(), request.words()),
                 request.askedByName(),
-                shell.minute(request.askedAt()),
+                request.askedAt(),
                 state,
                 shell.say("approval.state." + state),
                 request.isWaiting()

@@ -38,7 +38,7 @@ public class JobsPage {
             String id,
             String what,
             String who,
-            String when,
+            long at,
             String state,
             String stateName,
             long done,
@@ -67,19 +67,6 @@ public class JobsPage {
         return rows;
     }
 
-    public boolean isMoving() {
-        return all().stream().anyMatch(Row::isOpen);
-    }
-
-    /** One job by its id, for pages that show their own job; an empty row if there is none. */
-    public Row of(String id) {
-        return all().stream()
-                .filter(row -> row.id().equals(id))
-                .findFirst()
-                .or(() -> jobs.find(id).map(this::row))
-                .orElseGet(() -> new Row(id, "", "", "", "done", "", 0, 0, "", "", "", false));
-    }
-
     public @Nullable String cancel(String id) {
         Jobs.Cancelling outcome = jobs.cancel(id);
         if (outcome instanceof Jobs.Cancelled) {
@@ -103,7 +90,7 @@ public class JobsPage {
                 job.id(),
                 shell.say("job.kind." + job.kind(), job.subject()),
                 job.createdByName(),
-                shell.minute(job.createdAt()),
+                job.createdAt(),
                 state,
                 shell.say("job.state." + (stopping ? "stopping" : state)),
                 job.done(),

@@ -5,16 +5,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifications;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -24,15 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The home page: open tasks, notifications, refused records, expected goods and the remaining quota. */
+/** The home page: open tasks and notifications. */
 @Named
 @RequestScoped
 public class HomePage {
     private final CurrentUser user;
-    private final Databases databases;
-    private final Organisations organisations;
-    private final ReadModel model;
-    private @Nullable List<Goods> incoming;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
 
@@ -41,9 +29,6 @@ public class HomePage {
 
     @Inject
     private Notifications notices;
-
-    @Inject
-    private Jobs jobs;
 
     @Inject
     private HandlingReports reports;
@@ -55,22 +40,8 @@ public class HomePage {
     private Instance<WorkWaiting> waiting;
 
     @Inject
-    HomePage(CurrentUser user, Databases databases, Organisations organisations, ReadModel model) {
+    HomePage(CurrentUser user) {
         this.user = user;
-        this.databases = databases;
-        this.organisations = organisations;
-        this.model = model;
-    }
-
-    public record Goods(String ref, int first, int last, int count, String status) {
-        static Goods of(ItemRun row) {
-            return new Goods(
-                    row.ref(),
-                    row.run().first(),
-                    row.run().last(),
-                    row.run().count(),
-                    row.run().state().status());
-        }
     }
 
     public boolean isBrand() {
@@ -83,7 +54,7 @@ public class HomePage {
         return isBrand() || user.who().map(who -> who.has(Role.DISTRIBUTOR)).orElse(false);
     }
 
-    public boolean isOperator() {
+    private boolean isOperator() {
         return user.who().map(who -> who.has(Role.OPERATOR)).orElse(false);
     }
 
@@ -101,18 +72,9 @@ public class HomePage {
                 .forEach(request -> all.add(new Todo(
                         shell.say("home.decide", shell.say("approval.what." + request.kind(), request.words())),
                         "/console/approvals.xhtml")));
-        if (isMovingGoods() && arriving() > 0) {
-            all.add(new Todo(shell.say("home.receive", arriving()), "/console/incoming.xhtml"));
-        }
         long unread = isBrand() || isOperator() ? reports.waiting() : 0;
         if (unread > 0) {
             all.add(new Todo(shell.say("home.reports", unread), "/console/reports.xhtml"));
-        }
-        long running = jobs.newest().stream()
-                .filter(job -> job.state() == Job.State.WAITING || job.state() == Job.State.RUNNING)
-                .count();
-        if (running > 0) {
-            all.add(new Todo(shell.say("home.running", running), "/console/jobs.xhtml"));
         }
         waiting.forEach(family -> all.addAll(family.forPerson(who)));
         all.sort(Comparator.comparing(Todo::urgent).reversed());
@@ -145,53 +107,15 @@ public class HomePage {
         return shell.say("notice." + notice.kind(), what);
     }
 
-    public String markSeen() {
-        unseen().stream().findFirst().ifPresent(newest -> notices.seen(newest.id()));
-        return "/console/home.xhtml?faces-redirect=true";
+    public long newest() {
+        return unseen().stream().mapToLong(Notification::id).max().orElse(0);
     }
 
-    /** Codes left in all valid licences. */
-    public long quotaLeft() {
-        return databases.of(
-                user.required().organisation(),
-                session -> model.licences(session).stream()
-                        .filter(licence ->
-                                licence.until() > model.cursor(session).blockTime())
-                        .mapToLong(licence -> licence.left())
-                        .sum());
-    }
-
-    /** Goods that others shipped to this organisation. */
-    public List<Goods> incoming() {
-        if (incoming == null) {
-            incoming = held(true);
+    /** @param upTo the newest notification that the page showed */
+    public String markSeen(String upTo) {
+        if (upTo.matches("[0-9]{1,18}")) {
+            notices.seen(Long.parseLong(upTo));
         }
-        return incoming;
-    }
-
-    public int arriving() {
-        return incoming().stream().mapToInt(Goods::count).sum();
-    }
-
-    /** Goods that this organisation holds. */
-    public List<Goods> stock() {
-        return held(false);
-    }
-
-    private static boolean isInHand(ItemState state) {
-        return state.addressee().isEmpty() && !state.status().equals(ItemState.SOLD);
-    }
-
-    private List<Goods> held(boolean onTheWay) {
-        SignedIn who = user.required();
-        List<String> parties = organisations.parties(who.organisation()).stream()
-                .map(Party::id)
-                .toList();
-        return databases.of(
-                who.organisation(),
-                session -> model.held(session, parties, onTheWay).stream()
-                        .filter(row -> onTheWay || isInHand(row.run().state()))
-                        .map(Goods::of)
-                        .toList());
+        return "/console/home.xhtml?faces-redirect=true";
     }
 }

@@ -6,40 +6,33 @@ import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.security.ChosenTheme;
 import com.jitrace.app.web.security.ClientAddress;
-import com.jitrace.app.web.security.PageAccess;
 import com.jitrace.app.web.security.SigningIn;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.chain.gateway.Standstill;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.application.FacesMessage;
+import jakarta.faces.component.UIComponent;
+import jakarta.faces.component.UIForm;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.primefaces.context.PrimeFacesContext;
 
-/** Provides every console page with texts, navigation, messages and data of the request. */
+/** Provides every console page with texts, messages and data of the request. */
 @Named
 @RequestScoped
 public class Shell {
     private static final String NOTICE = "jitrace.notice";
-    /** The pages of the navigation; no role sees more than seven groups. */
-    private static final List<List<String>> GROUPS = List.of(
-            List.of("home"),
-            List.of("products", "codes", "parts", "bill"),
-            List.of("goods", "supplies", "partrecords", "receive", "gates", "assemble", "trace"),
-            List.of("partners", "brand"),
-            List.of("reports", "quality", "recalls"),
-            List.of("applications", "proposals", "organisations", "network", "platform"),
-            List.of("approvals", "jobs"),
-            List.of("team", "security", "account"));
 
     private final CurrentUser user;
     private final SigningIn desk;
@@ -58,7 +51,8 @@ public class Shell {
         this.desk = desk;
     }
 
-    public record Link(String id, String address, String label, boolean here) {}
+    /** A fault with the client id of its field, or "". */
+    public record FormFault(String field, String sentence) {}
 
     public Texts text() {
         if (texts == null) {
@@ -91,30 +85,9 @@ public class Shell {
         return user.who().map(SignedIn::organisationName).orElse("");
     }
 
-    /** The pages that the signed-in user can open, in groups. */
-    public List<List<Link>> groups() {
-        return user.who().stream()
-                .flatMap(who -> GROUPS.stream().map(group -> links(group, who)))
-                .filter(group -> !group.isEmpty())
-                .toList();
-    }
-
-    private List<Link> links(List<String> group, SignedIn who) {
-        String here = request().getServletPath();
-        return group.stream()
-                .map(page -> new Link(page, "/console/" + page + ".xhtml", say("nav." + page), false))
-                .filter(link -> PageAccess.allows(link.address(), who))
-                .map(link -> new Link(
-                        link.id(), link.address(), link.label(), link.address().equals(here)))
-                .toList();
-    }
-
-    /** The page for a scanned or pasted code: users who move goods get the view of their organisation, all others the public page. */
-    public String codeAddress() {
-        return user.who()
-                .filter(who -> PageAccess.allows("/console/item.xhtml", who))
-                .map(who -> "/console/item.xhtml")
-                .orElse("/verify");
+    /** light, dark, or "" for the choice of the system. */
+    public String theme() {
+        return ChosenTheme.of(request(), response());
     }
 
     /** The message while the network certifies no blocks, or "". */
@@ -135,11 +108,12 @@ public class Shell {
         return say("standstill.orders");
     }
 
-    /** Goes to another page and shows a message there. */
+    /** Goes to another page, like "codes" or "codes?batch=7F3KQ", and shows a message there. */
     public String go(String page, String key, Object... values) {
         HttpSession session = request().getSession(true);
         session.setAttribute(NOTICE, say(key, values));
-        return "/console/" + page + ".xhtml?faces-redirect=true";
+        return "/console/" + (page.contains("?") ? page.replace("?", ".xhtml?") + "&" : page + ".xhtml?")
+                + "faces-redirect=true";
     }
 
     /** The message for this page. It is removed from the session, but stays available for this request. */
@@ -157,6 +131,29 @@ public class Shell {
         FacesContext.getCurrentInstance()
                 .addMessage(null, new FacesMessage(FacesMessage.SEVERITY_ERROR, sentence, sentence));
         return null;
+    }
+
+    /** Shows a fault at a field of the form that was sent, and above the form with a link to the field. */
+    public @Nullable String refuseAt(String field, String sentence) {
+        FacesContext faces = FacesContext.getCurrentInstance();
+        UIComponent form = UIComponent.getCurrentComponent(faces);
+        while (!(form instanceof UIForm)) {
+            form = form.getParent();
+        }
+        UIComponent input = field.matches("[\\w-]+") ? form.findComponent(field) : null;
+        faces.addMessage(
+                input == null ? null : input.getClientId(faces),
+                new FacesMessage(FacesMessage.SEVERITY_ERROR, sentence, sentence));
+        return null;
+    }
+
+    public List<FormFault> faults() {
+        FacesContext faces = FacesContext.getCurrentInstance();
+        List<FormFault> all = new ArrayList<>();
+        faces.getClientIdsWithMessages()
+                .forEachRemaining(field -> faces.getMessageList(field)
+                        .forEach(message -> all.add(new FormFault(field == null ? "" : field, message.getSummary()))));
+        return all;
     }
 
     public String minute(long millis) {
@@ -192,7 +189,7 @@ public class Shell {
     Optional<String> signIn(String name, String password) {
         SigningIn.Outcome outcome = desk.signIn(request(), response(), name, password);
         if (outcome instanceof SigningIn.Welcome) {
-            return Optional.of("/console/home.xhtml?faces-redirect=true");
+            return Optional.of(Menu.start(user.required()) + "?faces-redirect=true");
         }
         refuse(outcome instanceof SigningIn.Wait wait ? say("signin.wait", wait.seconds()) : say("signin.wrong"));
         return Optional.empty();

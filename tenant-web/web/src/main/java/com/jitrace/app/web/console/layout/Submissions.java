@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class Submissions {
-    private static final int NEWEST = 200;
-    private static final int SHOWN = 12;
+    private static final int NEWEST = 12;
+
     private final Outbox outbox;
     private final CurrentUser user;
     private final Shell shell;
@@ -34,9 +34,9 @@ public class Submissions {
      * @param state waiting, final or refused
      * @param advice what to do about a refusal
      */
-    public record Row(long id, String what, String state, String stateName, String advice, String when) {}
+    public record Row(long id, String what, String state, String stateName, String advice, long at) {}
 
-    public List<Row> all() {
+    public List<Row> newest() {
         if (rows == null) {
             rows = outbox.newest(user.required().organisation(), NEWEST).stream()
                     .map(this::row)
@@ -45,24 +45,12 @@ public class Submissions {
         return rows;
     }
 
-    public List<Row> newest() {
-        return all().stream().limit(SHOWN).toList();
-    }
-
-    public List<Row> refused() {
-        return all().stream().filter(row -> row.state().equals("refused")).toList();
-    }
-
-    public long waiting() {
-        return all().stream().filter(row -> row.state().equals("waiting")).count();
-    }
-
     public Row of(long id) {
-        return all().stream()
+        return newest().stream()
                 .filter(row -> row.id() == id)
                 .findFirst()
                 .or(() -> outbox.find(user.required().organisation(), id).map(this::row))
-                .orElseGet(() -> new Row(id, "", "waiting", shell.say("state.waiting"), "", ""));
+                .orElseGet(() -> new Row(id, "", "waiting", shell.say("state.waiting"), "", 0));
     }
 
     private Row row(OutboxRow row) {
@@ -81,7 +69,7 @@ public class Submissions {
                 state,
                 shell.say("state." + state),
                 advice,
-                shell.minute(row.createdAt()));
+                row.createdAt());
     }
 
     private String advice(String reason) {

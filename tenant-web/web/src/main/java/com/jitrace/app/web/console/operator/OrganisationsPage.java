@@ -83,7 +83,7 @@ public class OrganisationsPage {
     }
 
     /** Proposes to admit the partner. */
-    public @Nullable String admit(String brandId, String partnerId) {
+    private @Nullable String admit(String brandId, String partnerId) {
         brand = brandId;
         partner = partnerId;
         return admit();
@@ -114,6 +114,9 @@ public class OrganisationsPage {
 
     /** Creates a link with which the only administrator of an organisation can choose a new password. */
     public @Nullable String help(String id) {
+        if (all().stream().noneMatch(one -> one.id().equals(id))) {
+            return shell.refuse(shell.say("error.409.text"));
+        }
         HelpingWithPasswords.Help outcome = helping.helpLastAdministrator(new OrganisationId(id));
         if (outcome instanceof HelpingWithPasswords.Link made) {
             helped = made.login();
@@ -200,5 +203,11 @@ public class OrganisationsPage {
 
     public void setDays(int days) {
         this.days = days;
+    }
+
+    /** @param row the ids of the brand and of its partner */
+    public @Nullable String admitWanted(String row) {
+        String[] ids = row.split(" ", 2);
+        return admit(ids[0], ids[ids.length - 1]);
     }
 }

@@ -1,9 +1,7 @@
 package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.supply.receiving.GateRequest;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.Sampling;
@@ -12,7 +10,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class GatesPage {
     private final OpeningGates gates;
-    private final Catalogue catalogue;
-    private final CurrentUser user;
+    private final ListingProducts catalogue;
     private final Shell shell;
 
     private String name = "";
@@ -34,10 +30,9 @@ public class GatesPage {
     private String[] products = {};
 
     @Inject
-    GatesPage(OpeningGates gates, Catalogue catalogue, CurrentUser user, Shell shell) {
+    GatesPage(OpeningGates gates, ListingProducts catalogue, Shell shell) {
         this.gates = gates;
         this.catalogue = catalogue;
-        this.user = user;
         this.shell = shell;
     }
 
@@ -46,15 +41,13 @@ public class GatesPage {
     public record Choice(String id, String name) {}
 
     public List<Row> rows() {
-        Map<String, String> names =
-                all().stream().collect(Collectors.toMap(Product::id, Product::name, (first, other) -> first));
         return gates.all().stream()
                 .map(view -> new Row(
                         view.gate().id(),
                         view.gate().name(),
                         view.gate().region() + " " + view.gate().site(),
-                        view.products().stream()
-                                .map(id -> names.getOrDefault(id, id))
+                        catalogue.names(view.products()).values().stream()
+                                .sorted()
                                 .collect(Collectors.joining(", ")),
                         shell.say(
                                 "receiving.sampling." + view.gate().sampling().plan(),
@@ -63,12 +56,8 @@ public class GatesPage {
                 .toList();
     }
 
-    private List<Product> all() {
-        return catalogue.all(user.required().organisation());
-    }
-
     public List<Choice> choices() {
-        return all().stream()
+        return catalogue.names().stream()
                 .map(product -> new Choice(product.id(), product.name()))
                 .toList();
     }

@@ -1,4 +1,4 @@
-package com.jitrace.app.supply.part;
+package com.jitrace.app.table;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -15,12 +15,12 @@ import javax.xml.stream.XMLStreamReader;
  * Reads the first sheet of a workbook (XLSX, ISO/IEC 29500-1) as texts. For safety it evaluates no formulas, resolves no XML entities, and stops
  * when the cells have more text than the limit. Numbers are rounded to 15 significant digits, as spreadsheet programs show them.
  */
-final class Spreadsheet {
+public final class Spreadsheet {
     /** Most bytes of all cells as UTF-8. Cells can share a text, so a table can be much larger than its file. */
-    static final int TABLE_BYTES_MAX = 12 * 1024 * 1024;
+    public static final int TABLE_BYTES_MAX = 12 * 1024 * 1024;
 
     /** Longest text of a cell, as in spreadsheet programs. */
-    static final int CELL_CHARACTERS_MAX = 32_767;
+    public static final int CELL_CHARACTERS_MAX = 32_767;
 
     /** Longest number as the file writes it. */
     private static final int NUMBER_CHARACTERS_MAX = 64;
@@ -47,12 +47,12 @@ final class Spreadsheet {
     }
 
     /** Whether these bytes are a ZIP file, as every workbook is. */
-    static boolean looksLike(byte[] bytes) {
+    public static boolean looksLike(byte[] bytes) {
         return bytes.length > 4 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] == 3 && bytes[3] == 4;
     }
 
     /** The rows of the first sheet; empty when the file is no workbook or exceeds a limit. */
-    static Optional<List<List<String>>> read(byte[] bytes, int rowsMax, int columnsMax) {
+    public static Optional<List<List<String>>> read(byte[] bytes, int rowsMax, int columnsMax) {
         WorkbookParts parts = new WorkbookParts(bytes);
         try {
             String first = firstSheet(parts);

@@ -1,4 +1,4 @@
-package com.jitrace.app.supply.part;
+package com.jitrace.app.table;
 
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
@@ -17,9 +17,9 @@ import javax.xml.stream.XMLStreamReader;
  *
  * @param workbook a ZIP file
  */
-record WorkbookParts(byte[] workbook) {
+public record WorkbookParts(byte[] workbook) {
     /** Most bytes that are unpacked to read one part, with those before it. */
-    static final int UNPACKED_BYTES_MAX = 64 * 1024 * 1024;
+    public static final int UNPACKED_BYTES_MAX = 64 * 1024 * 1024;
 
     interface Reader<T> {
         T read(XMLStreamReader xml) throws XMLStreamException;

@@ -1,0 +1,144 @@
+package com.jitrace.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.rules.Shown;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every page and dialog that a role reaches by its menu, in both languages and themes, at 390 and 1280 pixels; {@code
+ * target/screenshots/every-page.html} shows them all. An everyday run sees each of them once, as the other walks do not: Chinese, dark and narrow.
+ */
+@Tag("show-console-pages")
+class EveryPageIT {
+    private static final boolean ALL = Shown.size("pages.all", 1, 0) == 1;
+    private static final Path SHOTS = Path.of("target/screenshots");
+    private static final List<String> ROLES =
+            List.of("brand-admin", "brand-user", "distributor", "supplier", "brand-clerk", "operator", "auditor");
+
+    /** Links to pages that stand in no menu. */
+    private static final String FURTHER = Stream.of(
+                    "product",
+                    "change-product",
+                    "new-product",
+                    "use-batch",
+                    "to-import",
+                    "to-progress",
+                    "often-checked",
+                    "bill-of",
+                    "by-product",
+                    "offer",
+                    "to-revoke")
+            .map(id -> "a[data-testid=" + id + "]")
+            .collect(Collectors.joining(","));
+
+    private final List<String> faults = new ArrayList<>();
+    private final Set<String> seen = new HashSet<>();
+    private final StringBuilder sheet =
+            new StringBuilder("<!DOCTYPE html><meta charset=utf-8><style>img{height:320px;margin:4px}</style>");
+    private int views;
+
+    @Test
+    void noPageHasAFindingOfAxeScrollsSidewaysOrLogsAnError() throws IOException {
+        try (DemoSite site = DemoSite.open("pages", Map.of("JITRACE_DEMO_PARTS", "true"));
+                Playwright playwright = Playwright.create();
+                Browser browser = ChromiumFinder.launch(playwright)) {
+            site.awaitParts();
+            for (String role : ROLES) {
+                try (Desk desk = Desk.signIn(site, browser, role)) {
+                    desk.page().onConsoleMessage(message -> {
+                        if (message.type().equals("error")) {
+                            faults.add(role + " " + message.location() + ": " + message.text());
+                        }
+                    });
+                    walk(site, role, desk.page());
+                }
+            }
+        }
+        Files.writeString(SHOTS.resolve("every-page.html"), sheet);
+        System.out.println("console-pages: " + views + " views, " + faults.size() + " faults");
+        assertThat(faults).isEmpty();
+        assertThat(seen).anyMatch(page -> page.endsWith("item-code")).anyMatch(page -> page.endsWith("deliveries"));
+    }
+
+    private void walk(DemoSite site, String role, Page page) {
+        Deque<String> open = new ArrayDeque<>();
+        attributes(page, "[data-pages]", "data-pages")
+                .flatMap(pages -> Stream.of(pages.split(" ")))
+                .forEach(name -> open.add("/console/" + name + ".xhtml"));
+        if (role.equals(ROLES.getFirst())) {
+            Stream.of("signin", "apply", "help").forEach(name -> open.add("/console/" + name + ".xhtml"));
+        }
+        while (!open.isEmpty()) {
+            String address = open.remove();
+            String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*", "").replaceAll("[?&]", "-");
+            if (seen.add((ALL || kind.equals("home") ? role : "") + kind)) {
+                for (String language : ALL ? List.of("en", "zh-CN") : List.of("zh-CN")) {
+                    for (String theme : ALL ? List.of("light", "dark") : List.of("dark")) {
+                        assertThat(page.navigate(site.url() + address + (address.contains("?") ? "&" : "?") + "lang="
+                                                + language + "&theme=" + theme)
+                                        .status())
+                                .as(role + " " + address)
+                                .isEqualTo(200);
+                        assertThat(page.locator("html")).hasAttribute("data-theme", theme);
+                        lookWithDialogs(page, String.join("-", role, kind, language, theme));
+                    }
+                }
+                attributes(page, FURTHER, "href").forEach(open::add);
+            }
+        }
+    }
+
+    private static Stream<String> attributes(Page page, String selector, String name) {
+        return ((List<?>) page.locator(selector)
+                        .evaluateAll("(all, name) => all.map(one => one.getAttribute(name))", name))
+                .stream().map(String::valueOf);
+    }
+
+    /** A dialog is the same for every role, so it is looked at once. */
+    private void lookWithDialogs(Page page, String name) {
+        look(page, name);
+        page.keyboard().press("Escape");
+        for (String dialog : attributes(page, "[data-opens]", "data-opens").toList()) {
+            if (seen.add(URI.create(page.url()).getPath() + dialog + page.url().replaceFirst(".*lang=", ""))) {
+                page.locator("[data-opens=" + dialog + "]").click();
+                look(page, name + "-" + dialog);
+                page.keyboard().press("Escape");
+            }
+        }
+    }
+
+    private void look(Page page, String name) {
+        for (int width : ALL ? List.of(1280, 390) : List.of(390)) {
+            String view = name + "-" + width;
+            page.setViewportSize(width, 800);
+            Desk.violations(page).forEach(violation -> faults.add(view + ": " + violation));
+            if (Boolean.TRUE.equals(
+                    page.evaluate("[...document.querySelectorAll('html, dialog[open], .ui-datatable-tablewrapper')]"
+                            + ".some(box => box.scrollWidth > box.clientWidth)"))) {
+                faults.add(view + " scrolls sideways");
+            }
+            page.screenshot(new Page.ScreenshotOptions().setPath(SHOTS.resolve("pages/" + view + ".png")));
+            sheet.append("<img src='pages/%s.png' title='%s'>".formatted(view, view));
+            views++;
+        }
+    }
+}

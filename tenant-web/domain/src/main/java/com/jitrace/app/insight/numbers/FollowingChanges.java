@@ -1,0 +1,110 @@
+package com.jitrace.app.insight.numbers;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/** Tells open pages what is new in the signed-in organisation. */
+@ApplicationScoped
+public class FollowingChanges {
+    private static final int NEWEST_MAX = 7;
+
+    /** Every part is found by an index or in a small table, because each open page asks every second. */
+    private static final String OWN = """
+            SELECT CONCAT_WS('/',
+              (SELECT MAX(leaf_index) FROM rm_event),
+              (SELECT MAX(GREATEST(leaf_index, lifted_leaf)) FROM rm_recall),
+              (SELECT COUNT(*) + SUM(revoked_at > 0) FROM rm_authorisation),
+              (SELECT SUM(granted) FROM rm_licence),
+              (SELECT COUNT(*) FROM partner),
+              (SELECT MAX(id) FROM outbox),
+              (SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED')),
+              (SELECT CONCAT_WS('.', COUNT(*), SUM(done + starts)) FROM job WHERE state IN ('WAITING', 'RUNNING')),
+              (SELECT CONCAT_WS('.', COUNT(*), MAX(asked_at)) FROM approval_request WHERE state = 'WAITING'),
+              (SELECT MAX(id) FROM notice),
+              (SELECT COUNT(*) FROM problem_report WHERE status = 'NEW'),
+              (SELECT MAX(changed_at) FROM delivery_report),
+              (SELECT MAX(answered_at) FROM recall_answer),
+              (SELECT SUM(checks) FROM check_day WHERE epoch_day = ?))""";
+
+    private static final String OF_OPERATORS = """
+            SELECT CONCAT_WS('/',
+              (SELECT CONCAT_WS('.', COUNT(*), MAX(proved_at)) FROM application WHERE state = 'OPEN'),
+              (SELECT COUNT(*) FROM partner_request WHERE state = 'OPEN'),
+              (SELECT CONCAT_WS('.', COUNT(*), MAX(decided_at)) FROM proposal),
+              (SELECT COUNT(*) FROM proposal_signature))""";
+
+    /**
+     * What one entry did with items of a batch.
+     *
+     * @param to the receiver of a shipment, or ""
+     * @param region ISO 3166-2, or ""
+     */
+    public record Happening(long at, String act, String author, String to, String ref, String region, long items) {}
+
+    private final Databases databases;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    FollowingChanges(Databases databases, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** A text that differs after a change that pages show. Blocks without anything for this organisation leave it as it is. */
+    public String stamp() {
+        SignedIn who = user.required();
+        String own = databases
+                .of(
+                        who.organisation(),
+                        Sql.of(OWN, Duration.ofMillis(clock.millis()).toDays())::texts)
+                .getFirst();
+        return who.has(Role.OPERATOR)
+                ? own + "/" + databases.control(Sql.of(OF_OPERATORS)::texts).getFirst()
+                : own;
+    }
+
+    /** The number of jobs that wait or run. */
+    public long openJobs() {
+        return databases.of(
+                user.required().organisation(),
+                Sql.of("SELECT COUNT(*) FROM job WHERE state IN ('WAITING', 'RUNNING')")::number);
+    }
+
+    /** The newest movements, newest first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public List<Happening> newest() {
+        return databases.of(user.required().organisation(), session -> {
+            List<Long> leaves = Sql.of(
+                            "SELECT leaf_index FROM rm_event WHERE part = 0 ORDER BY leaf_index DESC LIMIT ?",
+                            NEWEST_MAX)
+                    .list(session, row -> row.getLong(1));
+            return Sql.of(
+                            "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1) FROM rm_event"
+                                    + " WHERE leaf_index IN (?) GROUP BY leaf_index, block_time, act, author, to_party, ref, region"
+                                    + " ORDER BY leaf_index DESC, ref LIMIT ?",
+                            leaves,
+                            NEWEST_MAX)
+                    .list(
+                            session,
+                            row -> new Happening(
+                                    row.getLong(1),
+                                    row.getString(2),
+                                    row.getString(3),
+                                    row.getString(4),
+                                    row.getString(5),
+                                    row.getString(6),
+                                    row.getLong(7)));
+        });
+    }
+}

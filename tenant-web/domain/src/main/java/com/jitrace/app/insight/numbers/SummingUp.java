@@ -1,0 +1,157 @@
+package com.jitrace.app.insight.numbers;
+
+import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Sums up the goods that the signed-in organisation follows, its sales, and the checks of its own products. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+public class SummingUp {
+    private static final int CHECKS_MIN = 2;
+    private static final int OFTEN_CHECKED_MAX = 10;
+
+    /**
+     * What is summed up.
+     *
+     * @param days of sales and checks, with today (UTC) as the last one
+     * @param product its id, or ""
+     * @param place ISO 3166 country or region, or ""
+     */
+    public record Cut(int days, String product, String place) {}
+
+    /** An item with all its checks so far; the index counts from 0. */
+    public record CheckedItem(String ref, int index, int checks, int regions) {}
+
+    private final Databases databases;
+    private final KnownNames names;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    SummingUp(Databases databases, KnownNames names, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.names = names;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** By ISO 3166-2 region; "" where none is known. Goods on the way count where they left. */
+    public Map<String, Figures> byRegion(Cut cut) {
+        return read(goods("place", cut), sales("place", cut), checks("place", cut));
+    }
+
+    /** By party id. Goods on the way count for their receiver. */
+    public Map<String, Figures> byHolder(Cut cut) {
+        return read(goods("IF(addressee = '', custodian, addressee)", cut), sales("custodian", cut));
+    }
+
+    /** Sales and checks of each day that had some. */
+    public Map<LocalDate, Figures> byDay(Cut cut) {
+        return read(sales("epoch_day", cut), checks("epoch_day", cut)).entrySet().stream()
+                .collect(Collectors.toMap(
+                        day -> LocalDate.ofEpochDay(Long.parseLong(day.getKey())), Map.Entry::getValue));
+    }
+
+    public Map<KnownNames.BatchProduct, Figures> byProduct(Cut cut) {
+        // checks know no batch, so any batch of their product stands for them
+        Sql checks = Sql.of(
+                "SELECT (SELECT MIN(ref) FROM code_batch b WHERE b.product_id = c.name), 0, 0, 0, 0, checks FROM (?) c",
+                checks("product_id", cut));
+        Map<String, Figures> batches = read(goods("ref", cut), sales("ref", cut), checks);
+        Map<KnownNames.BatchProduct, Figures> all = new HashMap<>();
+        names.products(batches.keySet())
+                .forEach((ref, product) -> all.merge(product, batches.getOrDefault(ref, Figures.NONE), Figures::plus));
+        return all;
+    }
+
+    /** The brand's items with the most checks, of one product or of all (""). */
+    public List<CheckedItem> oftenChecked(String product) {
+        Sql query = Sql.of(
+                "SELECT s.ref, s.item_index, s.checks, (SELECT COUNT(DISTINCT region) FROM item_check c WHERE c.ref = s.ref"
+                        + " AND c.item_index = s.item_index AND c.region <> '') FROM (SELECT * FROM item_check_sum"
+                        + " WHERE checks >= ? AND ? ORDER BY checks DESC LIMIT ?) s ORDER BY s.checks DESC, s.ref, s.item_index",
+                CHECKS_MIN,
+                names.batches("", product),
+                OFTEN_CHECKED_MAX);
+        return databases.of(
+                user.required().organisation(),
+                session -> query.list(
+                        session,
+                        row -> new CheckedItem(row.getString(1), row.getInt(2), row.getInt(3), row.getInt(4))));
+    }
+
+    /** The checks of an item; none unless it is the signed-in brand's. */
+    public History checksOf(String ref, int index) {
+        return databases.of(user.required().organisation(), session -> History.of(session, ref, index));
+    }
+
+    private Sql goods(String key, Cut cut) {
+        return Sql.of(
+                "SELECT " + key + " AS name, SUM(IF(addressee = '', items, 0)), SUM(IF(addressee = '', 0, items)),"
+                        + " SUM(IF(due BETWEEN 1 AND ?, items, 0)), 0, 0 FROM rm_holding"
+                        + " WHERE status = 'released' AND ? AND ? AND ? GROUP BY name",
+                clock.millis(),
+                names.followed(),
+                names.batches("", cut.product()),
+                GoodsFilter.at(cut.place()));
+    }
+
+    private Sql sales(String key, Cut cut) {
+        return Sql.of(
+                "SELECT " + key + " AS name, 0, 0, 0, SUM(items), 0 FROM rm_sale"
+                        + " WHERE ? AND (product_id <> '' OR custodian IN (?)) AND ? GROUP BY name",
+                within(cut),
+                names.ownParties(),
+                names.batches("", cut.product()));
+    }
+
+    private Sql checks(String key, Cut cut) {
+        return Sql.of(
+                "SELECT " + key + " AS name, 0 AS stock, 0 AS way, 0 AS late, 0 AS sold, SUM(checks) AS checks"
+                        + " FROM check_day WHERE ? GROUP BY name",
+                within(cut).andIf(!cut.product().isEmpty(), "product_id = ?", Sql.ascii(cut.product())));
+    }
+
+    private Sql within(Cut cut) {
+        return Sql.of(
+                "epoch_day > ? AND ?",
+                Duration.ofMillis(clock.millis()).toDays() - cut.days(),
+                GoodsFilter.at(cut.place()));
+    }
+
+    private Map<String, Figures> read(Sql... queries) {
+        return databases.of(
+                user.required().organisation(),
+                session -> Arrays.stream(queries)
+                        .flatMap(query -> query
+                                .list(
+                                        session,
+                                        row -> Map.entry(
+                                                row.getString(1),
+                                                new Figures(
+                                                        row.getLong(2),
+                                                        row.getLong(3),
+                                                        row.getLong(4),
+                                                        row.getLong(5),
+                                                        row.getLong(6))))
+                                .stream())
+                        .filter(one -> !one.getValue().equals(Figures.NONE))
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus)));
+    }
+}

@@ -1,0 +1,190 @@
+package com.jitrace.app.insight.search;
+
+import com.jitrace.app.goods.capture.Sscc;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Finds items, units, orders, lots, products, partners and reports by one text. What the organisation may not see is not found. Half a code leads
+ * to its order and never to whole codes, because lists of codes need a second person.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR, Role.OPERATOR})
+public class Searching {
+    private static final int CHARACTERS_MIN = 2;
+    private static final int HITS_OF_A_KIND_MAX = 5;
+
+    private final Databases databases;
+    private final CodeLookup codes;
+    private final ReadModel model;
+    private final KnownNames names;
+    private final CurrentUser user;
+
+    @Inject
+    Searching(Databases databases, CodeLookup codes, ReadModel model, KnownNames names, CurrentUser user) {
+        this.databases = databases;
+        this.codes = codes;
+        this.model = model;
+        this.names = names;
+        this.user = user;
+    }
+
+    public List<Hit> find(String typed) {
+        SearchText text = new SearchText(typed);
+        if (text.text().length() < CHARACTERS_MIN) {
+            return List.of();
+        }
+        Optional<Sscc> sscc = Sscc.read(text.text().replaceFirst("^][A-Za-z][0-9]", ""));
+        Optional<Code> code = Code.read(text.code());
+        if (sscc.isEmpty() && code.isPresent()) {
+            // the answer is the same whether the code exists or not; its page says what this organisation knows
+            return List.of(new Hit(Hit.Kind.ITEM, code.get().value(), code.get().inFives(), "", true));
+        }
+        return Stream.of(
+                        numbered(text),
+                        near(text),
+                        units(sscc.map(Sscc::value).orElse(text.text())),
+                        orders(text),
+                        lots(text.text()),
+                        products(text.text()),
+                        partners(text.text()),
+                        reports(text.text()))
+                .flatMap(hits -> hits.stream().limit(HITS_OF_A_KIND_MAX))
+                .toList();
+    }
+
+    private List<Hit> numbered(SearchText text) {
+        return text
+                .numbered()
+                .filter(item -> isKnown(item.ref(), item.first()))
+                .map(item -> new Hit(
+                        Hit.Kind.ITEM,
+                        item.ref() + "/" + item.first(),
+                        item.ref() + " " + (item.first() + 1),
+                        product(item.ref()),
+                        true))
+                .stream()
+                .toList();
+    }
+
+    private List<Hit> near(SearchText text) {
+        return codes.locate(codes.nearest(text.code())).values().stream()
+                .filter(item -> isKnown(item.ref(), item.index()))
+                .map(item ->
+                        new Hit(Hit.Kind.NEAR, item.code().value(), item.code().inFives(), product(item.ref()), false))
+                .toList();
+    }
+
+    private boolean isKnown(String ref, int index) {
+        return read(session -> !model.state(session, ref, index).status().isEmpty());
+    }
+
+    private String product(String ref) {
+        return names.products(List.of(ref)).values().stream()
+                .map(KnownNames.BatchProduct::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    private List<Hit> units(String text) {
+        if (text.matches("[0-9a-fA-F]{32}")) {
+            return List.of(new Hit(Hit.Kind.UNIT, text, text, "", true));
+        }
+        return text.matches("[0-9]{4,18}")
+                ? rows(
+                        Hit.Kind.UNIT,
+                        Sql.of(
+                                "SELECT DISTINCT sscc AS id, sscc, '', sscc = ? FROM unit_label WHERE sscc LIKE ?",
+                                text,
+                                Sql.containing(text)))
+                : List.of();
+    }
+
+    private List<Hit> orders(SearchText text) {
+        return read(
+                        Sql.of("SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1", text.ref(), names.followed())
+                                ::texts)
+                .stream()
+                .map(ref -> new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
+                .toList();
+    }
+
+    private List<Hit> lots(String text) {
+        return rows(
+                Hit.Kind.LOT,
+                Sql.of(
+                        "SELECT l.id, l.label, p.name, FALSE FROM production_lot l JOIN product p ON p.id = l.product_id"
+                                + " WHERE LOWER(l.label) LIKE LOWER(?) ORDER BY l.created_at DESC",
+                        Sql.containing(text)));
+    }
+
+    /** A brand finds its own products, a partner those that it has or had. */
+    private List<Hit> products(String text) {
+        List<Hit> own = rows(
+                Hit.Kind.PRODUCT,
+                Sql.of("SELECT id, name, gtin, FALSE FROM product p WHERE ? ORDER BY name", KnownNames.named(text)));
+        if (!own.isEmpty()) {
+            return own;
+        }
+        List<String> refs = read(Sql.of(
+                "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?", names.followed(), names.batches(text, ""))::texts);
+        return names.products(refs).values().stream()
+                .distinct()
+                .sorted(Comparator.comparing(KnownNames.BatchProduct::name))
+                .map(product -> new Hit(Hit.Kind.PRODUCT, product.id(), product.name(), "", false))
+                .toList();
+    }
+
+    private List<Hit> partners(String text) {
+        if (lacks(Role.BRAND_ADMIN, Role.BRAND_USER)) {
+            return List.of();
+        }
+        return rows(
+                Hit.Kind.PARTNER,
+                Sql.of(
+                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? ORDER BY name",
+                        Sql.containing(text)));
+    }
+
+    private List<Hit> reports(String text) {
+        if (lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR)) {
+            return List.of();
+        }
+        return rows(
+                Hit.Kind.REPORT,
+                Sql.of(
+                        "SELECT id, reference, '', TRUE FROM problem_report WHERE REPLACE(reference, '-', '') = ?",
+                        Sql.ascii(text).replaceAll("[- ]", "")));
+    }
+
+    private List<Hit> rows(Hit.Kind kind, Sql query) {
+        return read(session -> Sql.of("? LIMIT ?", query, HITS_OF_A_KIND_MAX)
+                .list(
+                        session,
+                        row -> new Hit(kind, row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4))));
+    }
+
+    private <T> T read(Function<Session, T> query) {
+        return databases.of(user.required().organisation(), query);
+    }
+
+    private boolean lacks(Role... roles) {
+        return Arrays.stream(roles).noneMatch(user.required()::has);
+    }
+}

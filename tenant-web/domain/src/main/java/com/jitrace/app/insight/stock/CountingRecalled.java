@@ -1,0 +1,98 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Counts the recalled items in the rows of a list. It reads the brand's read model, because only the brand sees every lot. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class CountingRecalled {
+    private final Databases databases;
+    private final ReadModel model;
+    private final CurrentUser user;
+
+    @Inject
+    CountingRecalled(Databases databases, ReadModel model, CurrentUser user) {
+        this.databases = databases;
+        this.model = model;
+        this.user = user;
+    }
+
+    /**
+     * The number for each group that is in stock or on the way and has recalled items.
+     *
+     * @param products of the groups' batches
+     */
+    public Map<GoodsGroup, Long> among(List<GoodsGroup> groups, Map<String, KnownNames.BatchProduct> products) {
+        Map<String, BitSet> recalled = new HashMap<>();
+        products.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
+                .forEach((brand, refs) -> recalled.putAll(databases.of(brand, session -> recalled(session, refs))));
+        List<GoodsGroup> touched = groups.stream()
+                .filter(group -> group.status().equals(ItemState.RELEASED) && recalled.containsKey(group.ref()))
+                .toList();
+        return touched.isEmpty()
+                ? Map.of()
+                : databases.of(
+                        user.required().organisation(),
+                        session -> touched.stream()
+                                .collect(Collectors.toMap(
+                                        group -> group,
+                                        group -> count(
+                                                session, group, recalled.getOrDefault(group.ref(), new BitSet())))));
+    }
+
+    private static long count(Session session, GoodsGroup group, BitSet recalled) {
+        return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ?", group.condition())
+                .list(
+                        session,
+                        run -> recalled.get(run.getInt(1), run.getInt(2) + 1).cardinality())
+                .stream()
+                .mapToLong(Integer::longValue)
+                .sum();
+    }
+
+    private Map<String, BitSet> recalled(Session session, List<String> refs) {
+        Map<String, List<String>> targets = model.recallsInForce(session).stream()
+                .map(RecallFlag::target)
+                .collect(Collectors.groupingBy(
+                        RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
+        Map<String, BitSet> all = new HashMap<>();
+        if (targets.isEmpty()) {
+            return all;
+        }
+        List<String> units = targets.getOrDefault("unit", List.of()).stream()
+                .flatMap(unit -> new Units(session).within(unit).stream())
+                .toList();
+        Sql.of(
+                        "SELECT b.ref, c.first_index, LEAST(c.last_index, b.count - 1) FROM rm_batch b JOIN rm_recall c"
+                                + " ON c.lifted_at = 0 AND c.target IN (b.ref, b.product_id) WHERE b.ref IN (?)"
+                                + " UNION ALL SELECT ref, first_index, last_index FROM rm_run WHERE ref IN (?) AND (lot IN (?) OR unit IN (?))",
+                        refs,
+                        refs,
+                        targets.getOrDefault("lot", List.of()),
+                        units)
+                .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(3)))
+                .forEach(range ->
+                        all.computeIfAbsent(range.ref(), ref -> new BitSet()).set(range.first(), range.last() + 1));
+        return all;
+    }
+}

@@ -1,0 +1,25 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+
+/**
+ * A group of goods in a list.
+ *
+ * @param since when items last joined it; on the way: when the oldest open shipment left
+ * @param usualMillis what that shipment's way usually takes; 0 = not known
+ * @param movable whether the signed-in organisation can record the next step
+ */
+public record GoodsRow(GoodsGroup group, int items, long since, boolean late, long usualMillis, boolean movable) {
+    /** Names the row as it is now: when items join or leave it, the key changes, so a person never acts on goods that the page did not show. */
+    public String key() {
+        return String.join(
+                "_",
+                group.ref(),
+                group.custodian(),
+                group.addressee(),
+                group.place(),
+                group.status(),
+                String.valueOf(items),
+                String.valueOf(since));
+    }
+}

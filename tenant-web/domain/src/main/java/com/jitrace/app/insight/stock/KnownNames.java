@@ -1,0 +1,131 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The parties and products that the signed-in organisation knows by name, read once in a request. */
+@RequestScoped
+public class KnownNames {
+    /** The product of a batch. */
+    public record BatchProduct(OrganisationId brand, String id, String name) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Partners partners;
+    private final CurrentUser user;
+    private final Map<List<String>, Sql> batches = new HashMap<>();
+    private @Nullable List<Party> own;
+    private @Nullable Map<String, String> names;
+
+    @Inject
+    KnownNames(Databases databases, Organisations organisations, Partners partners, CurrentUser user) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.partners = partners;
+        this.user = user;
+    }
+
+    private List<Party> own() {
+        if (own == null) {
+            own = organisations.parties(user.required().organisation());
+        }
+        return own;
+    }
+
+    /** The ids with which this organisation appears on the chain. */
+    public List<String> ownParties() {
+        return own().stream().map(Party::id).toList();
+    }
+
+    /** Names by party id: itself, its partners, the brands for which it works, and the partners that those let it see. */
+    public Map<String, String> parties() {
+        if (names == null) {
+            SignedIn who = user.required();
+            Map<String, String> all = new HashMap<>();
+            partners.all(who.organisation()).forEach(partner -> all.put(partner.partyId(), partner.name()));
+            for (Party party : own()) {
+                all.put(party.id(), who.organisationName());
+                if (!party.tenant().equals(who.organisation())) {
+                    organisations
+                            .find(party.tenant())
+                            .ifPresent(brand -> all.put(organisations.brandParty(brand.id()), brand.name()));
+                    partners.addressees(who.organisation(), party.tenant())
+                            .forEach(one -> all.put(one.party(), one.name()));
+                }
+            }
+            names = all;
+        }
+        return names;
+    }
+
+    /** The products of batches, by the batch; the caller has found the batches in this organisation's read model. */
+    public Map<String, BatchProduct> products(Collection<String> refs) {
+        Map<String, BatchProduct> all = new HashMap<>();
+        Sql query = Sql.of(
+                "SELECT b.ref, p.id, p.name FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
+                refs);
+        for (Party party : refs.isEmpty() ? List.<Party>of() : own()) {
+            databases
+                    .of(
+                            party.tenant(),
+                            session -> query.list(
+                                    session,
+                                    row -> Map.entry(
+                                            row.getString(1),
+                                            new BatchProduct(party.tenant(), row.getString(2), row.getString(3)))))
+                    .forEach(one -> all.put(one.getKey(), one.getValue()));
+        }
+        return all;
+    }
+
+    /**
+     * The condition for rows of this organisation's sums whose batch is the text, or whose product has it in its name or GTIN.
+     *
+     * @param product id of the only product that counts, or ""
+     */
+    public Sql batches(String text, String product) {
+        if (text.isEmpty() && product.isEmpty()) {
+            return Sql.of("TRUE");
+        }
+        Sql query = Sql.of("SELECT b.ref FROM ?", orders(text, product));
+        return batches.computeIfAbsent(
+                List.of(text, product),
+                asked -> Sql.of(
+                        "ref IN (?)",
+                        own().stream()
+                                .flatMap(party -> databases.of(party.tenant(), query::texts).stream())
+                                .toList()));
+    }
+
+    /** The orders {@code b} with their products {@code p} that fit. */
+    static Sql orders(String text, String product) {
+        return Sql.of(
+                "code_batch b JOIN product p ON p.id = b.product_id WHERE ?",
+                Sql.of("TRUE")
+                        .andIf(!text.isEmpty(), "? OR b.ref = ?", named(text), Sql.ascii(text))
+                        .andIf(!product.isEmpty(), "p.id = ?", Sql.ascii(product)));
+    }
+
+    /** The condition for products {@code p} with this text in name or GTIN. */
+    public static Sql named(String text) {
+        return Sql.of("(p.name LIKE ? OR p.gtin LIKE ?)", Sql.containing(text), Sql.containing(Sql.ascii(text)));
+    }
+
+    /** The condition for the groups of goods that it follows: its own products anywhere, and others' only while it has or expects them. */
+    public Sql followed() {
+        return Sql.of("(product_id <> '' OR custodian IN (?) OR addressee IN (?))", ownParties(), ownParties());
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/**
+ * One page of a list.
+ *
+ * @param number from 1
+ * @param total rows of the whole list; counting stops after {@link #COUNTED_ROWS_MAX}
+ */
+public record ListPage<T>(List<T> rows, int number, long total) {
+    public static final int ROWS_MAX = 50;
+
+    /** Later rows are reached by a filter or another order. */
+    public static final int COUNTED_ROWS_MAX = 10_000;
+
+    /** A page of the rows in {@code source}, which is everything between FROM and ORDER BY; the nearest one if the wanted page does not exist. */
+    static <T> ListPage<T> read(Session session, Sql source, int wanted, Function<Sql, List<T>> limited) {
+        long total = Sql.of("SELECT COUNT(*) FROM (SELECT 1 FROM ? LIMIT ?) counted", source, COUNTED_ROWS_MAX + 1)
+                .number(session);
+        int number = Math.clamp(wanted, 1, pages(total));
+        return new ListPage<>(
+                limited.apply(Sql.of("LIMIT ? OFFSET ?", ROWS_MAX, (number - 1) * ROWS_MAX)), number, total);
+    }
+
+    /** A page of a list that is in memory. */
+    public static <T> ListPage<T> of(List<T> all, int wanted) {
+        int number = Math.clamp(wanted, 1, pages(all.size()));
+        return new ListPage<>(
+                all.stream().skip((number - 1L) * ROWS_MAX).limit(ROWS_MAX).toList(), number, all.size());
+    }
+
+    private static int pages(long total) {
+        return (int) Math.max(1, Math.ceilDiv(Math.min(total, COUNTED_ROWS_MAX), ROWS_MAX));
+    }
+
+    public int pages() {
+        return pages(total);
+    }
+
+    public int first() {
+        return (number - 1) * ROWS_MAX + 1;
+    }
+
+    public int last() {
+        return first() + rows.size() - 1;
+    }
+
+    public boolean isCut() {
+        return total > COUNTED_ROWS_MAX;
+    }
+
+    public <R> ListPage<R> map(Function<T, R> other) {
+        return new ListPage<>(rows.stream().map(other).toList(), number, total);
+    }
+}

@@ -1,0 +1,163 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.hibernate.Session;
+
+/** Lists the goods that the signed-in organisation follows, and finds the items of chosen rows. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class ListingGoods {
+    private static final String KEY = "ref, custodian, addressee, place, status";
+
+    /** The orders of the list; each has an index. */
+    public enum Sorting {
+        NEWEST("since", " DESC"),
+        OLDEST("since", ""),
+        MOST("items", " DESC"),
+        FEWEST("items", "");
+
+        private final String columns;
+
+        Sorting(String column, String direction) {
+            columns = (column + ", " + KEY).replace(",", direction + ",") + direction;
+        }
+    }
+
+    private final Databases databases;
+    private final KnownNames names;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    ListingGoods(Databases databases, KnownNames names, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.names = names;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    public ListPage<GoodsRow> page(GoodsFilter filter, Sorting sorting, int number) {
+        Sql source = Sql.of("rm_holding WHERE ?", filter.condition(names, clock.millis()));
+        Sql movable = movable();
+        return databases.of(
+                user.required().organisation(),
+                session -> ListPage.read(
+                        session,
+                        source,
+                        number,
+                        limit ->
+                                rows(session, movable, Sql.of("? ORDER BY " + sorting.columns + " ?", source, limit))));
+    }
+
+    /** The number of items that fit. */
+    public long items(GoodsFilter filter) {
+        return sum(filter.condition(names, clock.millis()));
+    }
+
+    /** The number of items that fit and whose next step this organisation can record. */
+    public long movableItems(GoodsFilter filter) {
+        return sum(Sql.of("? AND ?", filter.condition(names, clock.millis()), movable()));
+    }
+
+    private long sum(Sql condition) {
+        return databases.of(
+                user.required().organisation(), Sql.of("SELECT SUM(items) FROM rm_holding WHERE ?", condition)::number);
+    }
+
+    /** The countries in which it has seen goods. */
+    public List<String> countries() {
+        return databases
+                .of(
+                        user.required().organisation(),
+                        Sql.of("SELECT DISTINCT place FROM rm_holding WHERE place > ''")::texts)
+                .stream()
+                .map(region -> region.substring(0, 2))
+                .distinct()
+                .toList();
+    }
+
+    /** The items of the rows with these {@linkplain GoodsRow#key keys}; empty when one of the rows has changed since it was shown. */
+    public Optional<Selection> chosen(Set<String> keys) {
+        List<String> refs =
+                keys.stream().map(key -> Sql.ascii(key.split("_", 2)[0])).toList();
+        return select(
+                Sql.of("ref IN (?)", refs),
+                rows -> rows.stream().map(GoodsRow::key).toList().containsAll(keys),
+                keys::contains);
+    }
+
+    /**
+     * The movable items that fit a filter, without the rows with these keys; empty when the goods have changed since they were shown.
+     *
+     * @param shownItems what {@link #movableItems} answered for the page
+     */
+    public Optional<Selection> allBut(GoodsFilter filter, long shownItems, Set<String> keys) {
+        return select(
+                filter.condition(names, clock.millis()),
+                rows -> rows.stream().mapToLong(GoodsRow::items).sum() == shownItems
+                        && rows.stream().map(GoodsRow::key).toList().containsAll(keys),
+                key -> !keys.contains(key));
+    }
+
+    private Optional<Selection> select(Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
+        Sql movable = movable();
+        return databases.of(user.required().organisation(), session -> {
+            List<GoodsRow> rows = rows(session, movable, Sql.of("rm_holding WHERE ? AND ?", condition, movable));
+            if (!asShown.test(rows)) {
+                return Optional.empty();
+            }
+            return Optional.of(new Selection.OfRanges(rows.stream()
+                    .filter(row -> wanted.test(row.key()))
+                    .flatMap(row -> ranges(session, row.group()).stream())
+                    .toList()));
+        });
+    }
+
+    private static List<Selection.Range> ranges(Session session, GoodsGroup group) {
+        return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ?", group.condition())
+                .list(session, run -> new Selection.Range(group.ref(), run.getInt(1), run.getInt(2)));
+    }
+
+    /** Items that are not released have no holder, and stand only in their brand's read model. */
+    private Sql movable() {
+        return Sql.of(
+                "(status IN ('issued', 'released') AND (addressee IN (?) OR addressee = '' AND custodian IN ('', ?)))",
+                names.ownParties(),
+                names.ownParties());
+    }
+
+    private List<GoodsRow> rows(Session session, Sql movable, Sql source) {
+        return Sql.of(
+                        "SELECT " + KEY + ", items, since, due BETWEEN 1 AND ?, usual_millis, ? FROM ?",
+                        clock.millis(),
+                        movable,
+                        source)
+                .list(
+                        session,
+                        row -> new GoodsRow(
+                                new GoodsGroup(
+                                        row.getString(1),
+                                        row.getString(2),
+                                        row.getString(3),
+                                        row.getString(4),
+                                        row.getString(5)),
+                                row.getInt(6),
+                                row.getLong(7),
+                                row.getBoolean(8),
+                                row.getLong(9),
+                                row.getBoolean(10)));
+    }
+}

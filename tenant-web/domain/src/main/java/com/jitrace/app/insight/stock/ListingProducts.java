@@ -1,0 +1,138 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Lists the signed-in brand's products and orders of codes. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class ListingProducts {
+    /** The days for which a product's checks are summed up. */
+    private static final int CHECKED_DAYS = 30;
+
+    /** A product for choosing. */
+    public record ProductName(String id, String gtin, String name) {}
+
+    /** A product with its codes on the chain, its items in stock or on the way, and its checks of the last 30 days. */
+    public record ProductRow(Product product, long codes, long inMarket, long checks) {}
+
+    /** An order for choosing. */
+    public record OrderName(String ref, String product) {}
+
+    private final Databases databases;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    ListingProducts(Databases databases, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** @param text part of a name or GTIN, or "" */
+    public ListPage<ProductRow> products(String text, int number) {
+        Sql source = Sql.of("product p WHERE ?", Sql.of("TRUE").andIf(!text.isEmpty(), "?", KnownNames.named(text)));
+        return read(session -> ListPage.read(
+                session,
+                source,
+                number,
+                limit -> rows(
+                        session,
+                        Sql.of("SELECT p.id FROM ? ORDER BY p.name, p.id ?", source, limit)
+                                .texts(session))));
+    }
+
+    private List<ProductRow> rows(Session session, List<String> ids) {
+        String goods =
+                "SELECT product_id, SUM(items) FROM rm_holding WHERE product_id IN (?) AND ? GROUP BY product_id";
+        Map<String, Long> codes = Sql.of(goods, ids, true).sums(session);
+        Map<String, Long> inMarket =
+                Sql.of(goods, ids, Sql.of("status = 'released'")).sums(session);
+        Map<String, Long> checks = Sql.of(
+                        "SELECT product_id, SUM(checks) FROM check_day WHERE product_id IN (?) AND epoch_day > ? GROUP BY product_id",
+                        ids,
+                        Duration.ofMillis(clock.millis()).toDays() - CHECKED_DAYS)
+                .sums(session);
+        return session.findMultiple(Product.class, ids).stream()
+                .map(one -> new ProductRow(
+                        one,
+                        codes.getOrDefault(one.id(), 0L),
+                        inMarket.getOrDefault(one.id(), 0L),
+                        checks.getOrDefault(one.id(), 0L)))
+                .toList();
+    }
+
+    /** Every product, by name. */
+    public List<ProductName> names() {
+        return read(session -> Sql.of("SELECT id, gtin, name FROM product ORDER BY name, id")
+                .list(session, row -> new ProductName(row.getString(1), row.getString(2), row.getString(3))));
+    }
+
+    public long productCount() {
+        return read(Sql.of("SELECT COUNT(*) FROM product")::number);
+    }
+
+    public long orderCount() {
+        return read(Sql.of("SELECT COUNT(*) FROM code_batch")::number);
+    }
+
+    /** The orders that fit a text and a product's id, which may be ""; newest first. */
+    public ListPage<CodeBatch> orders(String text, String product, int number) {
+        Sql source = KnownNames.orders(text, product);
+        return read(session -> ListPage.read(
+                session,
+                source,
+                number,
+                limit -> session.findMultiple(
+                        CodeBatch.class,
+                        Sql.of("SELECT b.ref FROM ? ORDER BY b.ordered_at DESC, b.ref ?", source, limit)
+                                .texts(session))));
+    }
+
+    /** Every order that is on the chain, newest first. */
+    public List<OrderName> certifiedOrders() {
+        return read(session -> Sql.of(
+                        "SELECT b.ref, p.name FROM rm_batch b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC")
+                .list(session, row -> new OrderName(row.getString(1), row.getString(2))));
+    }
+
+    /** Those of these orders that are on the chain. */
+    public List<String> certified(List<String> refs) {
+        return read(Sql.of("SELECT ref FROM rm_batch WHERE ref IN (?)", refs)::texts);
+    }
+
+    /** The number of an order's items by their status. */
+    public Map<String, Long> itemsOf(String ref) {
+        return read(Sql.of(
+                "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
+                Sql.ascii(ref))::sums);
+    }
+
+    private <T> T read(Function<Session, T> query) {
+        return databases.of(user.required().organisation(), query);
+    }
+
+    /** The names of these products by their id. */
+    public Map<String, String> names(Collection<String> ids) {
+        return read(session -> Sql.of("SELECT id, name FROM product WHERE id IN (?)", ids)
+                        .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

@@ -1,0 +1,55 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists what brands allow the signed-in organisation. */
+@ApplicationScoped
+@Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
+public class ListingRights {
+    /** An authorisation with the names of its brand and its products. */
+    public record Right(String brand, CertifiedAuthorisation authorisation, List<String> products) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final CurrentUser user;
+
+    @Inject
+    ListingRights(Databases databases, Organisations organisations, ReadModel model, CurrentUser user) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.model = model;
+        this.user = user;
+    }
+
+    public List<Right> all() {
+        OrganisationId self = user.required().organisation();
+        List<CertifiedAuthorisation> given = databases.of(self, model::authorisations);
+        List<Right> all = new ArrayList<>();
+        for (Party party : organisations.parties(self)) {
+            String brand =
+                    organisations.find(party.tenant()).map(Organisation::name).orElse("");
+            all.addAll(databases.of(
+                    party.tenant(),
+                    session -> given.stream()
+                            .filter(one -> one.toParty().equals(party.id()))
+                            .map(one -> new Right(brand, one, Catalogue.names(session, one.products())))
+                            .toList()));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,115 @@
+package com.jitrace.app.organisation.tenancy;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/**
+ * A statement for tables of sums and for lists, which need no entities. Values are always bound, never written into the text. It does not see
+ * changes of entities that the session has not flushed.
+ */
+public final class Sql {
+    /** Reads the present row. */
+    @FunctionalInterface
+    public interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    private final String text;
+    private final List<Object> values;
+
+    private Sql(String text, List<Object> values) {
+        this.text = text;
+        this.values = values;
+    }
+
+    /** Each {@code ?} takes a value, a collection for {@code IN (?)}, or another piece of SQL. An empty collection matches nothing. */
+    public static Sql of(String text, Object... values) {
+        String[] pieces = text.split("\\?", -1);
+        if (pieces.length != values.length + 1) {
+            throw new IllegalArgumentException(values.length + " values do not fit: " + text);
+        }
+        StringBuilder all = new StringBuilder(pieces[0]);
+        List<Object> bound = new ArrayList<>();
+        for (int i = 0; i < values.length; i++) {
+            Sql piece = piece(values[i]);
+            all.append(piece.text).append(pieces[i + 1]);
+            bound.addAll(piece.values);
+        }
+        return new Sql(all.toString(), bound);
+    }
+
+    private static Sql piece(Object value) {
+        return switch (value) {
+            case Sql inner -> inner;
+            case Collection<?> some ->
+                new Sql(some.isEmpty() ? "NULL" : "?" + ",?".repeat(some.size() - 1), List.copyOf(some));
+            default -> new Sql("?", List.of(value));
+        };
+    }
+
+    /** The value for {@code LIKE ?} that finds this text anywhere. */
+    public static String containing(String typed) {
+        return "%" + typed.replaceAll("[\\\\%_]", "\\\\$0") + "%";
+    }
+
+    /** A typed text for comparing with an ASCII column, which the database refuses for other characters; those then match nothing. */
+    public static String ascii(String typed) {
+        return typed.replaceAll("[^ -~]", "~");
+    }
+
+    /** This condition, and a further one if it is wanted. */
+    public Sql andIf(boolean wanted, String condition, Object... more) {
+        return wanted ? of("(?) AND (?)", this, of(condition, more)) : this;
+    }
+
+    public <T> List<T> list(Session session, RowReader<T> reader) {
+        return session.doReturningWork(connection -> {
+            try (PreparedStatement statement = connection.prepareStatement(text);
+                    ResultSet rows = bind(statement).executeQuery()) {
+                List<T> all = new ArrayList<>();
+                while (rows.next()) {
+                    all.add(reader.read(rows));
+                }
+                return all;
+            }
+        });
+    }
+
+    /** The first column of each row. */
+    public List<String> texts(Session session) {
+        return list(session, row -> row.getString(1));
+    }
+
+    /** The only value of the only row; 0 for NULL. */
+    public long number(Session session) {
+        return list(session, row -> row.getLong(1)).getFirst();
+    }
+
+    /** The second column by the first one. */
+    public Map<String, Long> sums(Session session) {
+        return list(session, row -> Map.entry(row.getString(1), row.getLong(2))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum));
+    }
+
+    public void execute(Session session) {
+        session.doWork(connection -> {
+            try (PreparedStatement statement = connection.prepareStatement(text)) {
+                bind(statement).executeUpdate();
+            }
+        });
+    }
+
+    private PreparedStatement bind(PreparedStatement statement) throws SQLException {
+        for (int i = 0; i < values.size(); i++) {
+            statement.setObject(i + 1, values.get(i));
+        }
+        return statement;
+    }
+}

@@ -1,0 +1,108 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/** Lets holders answer a recall, and the brand follow the answers. They are kept in the brand's database; a holder sees only its own share. */
+@ApplicationScoped
+public class AnsweringRecalls {
+    /**
+     * A recall of goods that the signed-in organisation has, or had when it answered.
+     *
+     * @param party its own party for that brand
+     */
+    public record HolderQuestion(
+            String party,
+            long recall,
+            String brand,
+            String subject,
+            Optional<RecallNotice> notice,
+            long items,
+            Optional<RecallProgress.Reply> reply) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final RecallsInForce recalls;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    AnsweringRecalls(
+            Databases databases, Organisations organisations, RecallsInForce recalls, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.recalls = recalls;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** A recall in force of the signed-in brand. */
+    @Allowed(Role.BRAND_ADMIN)
+    public Optional<RecallProgress> progress(long recall) {
+        return databases
+                .of(user.required().organisation(), session -> recalls.read(session, id -> id == recall))
+                .stream()
+                .findFirst();
+    }
+
+    @Allowed(Role.DISTRIBUTOR)
+    public List<HolderQuestion> questions() {
+        return parties().flatMap(party -> questions(party, id -> true).stream()).toList();
+    }
+
+    /** Stores or changes the answer; false when this organisation is not asked about such a recall. */
+    @Allowed(Role.DISTRIBUTOR)
+    public boolean answer(String party, long recall, RecallProgress.Answer answer) {
+        Optional<Party> own = parties().filter(one -> one.id().equals(party)).findFirst();
+        List<HolderQuestion> asked =
+                own.map(one -> questions(one, id -> id == recall)).orElse(List.of());
+        return !asked.isEmpty()
+                && databases.of(own.orElseThrow().tenant(), session -> {
+                    Sql.of(
+                                    "REPLACE INTO recall_answer (leaf_index, party_id, answer, items, answered_at) VALUES (?, ?, ?, ?, ?)",
+                                    recall,
+                                    party,
+                                    answer.name(),
+                                    asked.getFirst().items(),
+                                    clock.millis())
+                            .execute(session);
+                    return true;
+                });
+    }
+
+    private Stream<Party> parties() {
+        return organisations.parties(user.required().organisation()).stream()
+                .filter(party -> !party.tenant().equals(party.organisation()));
+    }
+
+    private List<HolderQuestion> questions(Party party, LongPredicate wanted) {
+        String brand =
+                organisations.find(party.tenant()).map(Organisation::name).orElse("");
+        List<HolderQuestion> all = new ArrayList<>();
+        for (RecallProgress one : databases.of(party.tenant(), session -> recalls.read(session, wanted))) {
+            Optional<RecallProgress.Reply> reply =
+                    Optional.ofNullable(one.answers().get(party.id()));
+            long items = Math.max(
+                    one.effect().held().getOrDefault(party.id(), 0L),
+                    reply.map(RecallProgress.Reply::items).orElse(0L));
+            if (items > 0) {
+                all.add(new HolderQuestion(party.id(), one.id(), brand, one.subject(), one.notice(), items, reply));
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,75 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.goods.capture.Lots;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Names recalled goods. */
+@Dependent
+class RecallSubjects {
+    private static final int SUBJECT_CHARACTERS_MAX = 100;
+
+    private final Catalogue catalogue;
+    private final Lots lots;
+    private final UnitLabels units;
+
+    @Inject
+    RecallSubjects(Catalogue catalogue, Lots lots, UnitLabels units) {
+        this.catalogue = catalogue;
+        this.lots = lots;
+        this.units = units;
+    }
+
+    /** The goods of one entry's flags. An entry has several flags only when it names items. */
+    static Scope scope(List<RecallFlag> flags) {
+        RecallFlag.Target first = flags.getFirst().target();
+        return switch (first.scope()) {
+            case "product" -> new Scope.OfProduct(first.target());
+            case "batch" -> new Scope.OfBatch(first.target());
+            case "lot" -> new Scope.OfLot(first.target());
+            case "unit" -> new Scope.OfUnit(first.target());
+            default ->
+                new Scope.OfItems(new Selection.OfRanges(flags.stream()
+                                .map(RecallFlag::target)
+                                .map(items -> new Selection.Range(items.target(), items.first(), items.last()))
+                                .toList())
+                        .items());
+        };
+    }
+
+    /** The goods in words for pages, where items are counted from 1. */
+    String subject(Session session, Scope scope) {
+        if (scope instanceof Scope.OfProduct product) {
+            return catalogue.find(session, product.product()).map(Product::name).orElse(product.product());
+        } else if (scope instanceof Scope.OfLot lot) {
+            return lots.label(session, lot.lot()).orElse(lot.lot());
+        } else if (scope instanceof Scope.OfUnit unit) {
+            return units.sscc(session, unit.unit()).orElse(unit.unit());
+        } else if (scope instanceof Scope.OfItems some) {
+            List<String> parts = some.items().stream()
+                    .map(one -> one.batch() + " "
+                            + one.ranges().ranges().stream()
+                                    .map(RecallSubjects::counted)
+                                    .collect(Collectors.joining(",")))
+                    .toList();
+            String all = String.join(", ", parts);
+            return all.length() <= SUBJECT_CHARACTERS_MAX ? all : all.substring(0, SUBJECT_CHARACTERS_MAX - 1) + "…";
+        }
+        return ((Scope.OfBatch) scope).batch();
+    }
+
+    private static String counted(Ranges.Range range) {
+        int first = range.first() + 1;
+        return range.count() == 1 ? String.valueOf(first) : first + "–" + (range.last() + 1);
+    }
+}

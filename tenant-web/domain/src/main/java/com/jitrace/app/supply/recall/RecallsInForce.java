@@ -1,0 +1,65 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads the recalls in force from a brand's database. */
+@Dependent
+class RecallsInForce {
+    private final ReadModel model;
+    private final Outbox outbox;
+    private final RecallSubjects subjects;
+
+    @Inject
+    RecallsInForce(ReadModel model, Outbox outbox, RecallSubjects subjects) {
+        this.model = model;
+        this.outbox = outbox;
+        this.subjects = subjects;
+    }
+
+    /** Those whose index in the log is wanted, oldest first. */
+    List<RecallProgress> read(Session session, LongPredicate wanted) {
+        return model.recallsInForce(session).stream()
+                .filter(flag -> wanted.test(flag.leafIndex()))
+                .collect(Collectors.groupingBy(RecallFlag::leafIndex, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(flags -> progress(session, flags))
+                .toList();
+    }
+
+    private RecallProgress progress(Session session, List<RecallFlag> flags) {
+        RecallFlag first = flags.getFirst();
+        Scope scope = RecallSubjects.scope(flags);
+        Map<String, RecallProgress.Reply> answers = Sql.of(
+                        "SELECT party_id, answer, items, answered_at FROM recall_answer WHERE leaf_index = ?",
+                        first.leafIndex())
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new RecallProgress.Reply(
+                                        RecallProgress.Answer.valueOf(row.getString(2)),
+                                        row.getLong(3),
+                                        row.getLong(4))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return new RecallProgress(
+                first.leafIndex(),
+                subjects.subject(session, scope),
+                outbox.document(session, first.doc()).map(RecallNotice::of),
+                new AffectedItems(model, session).of(scope).orElse(Effect.NOTHING),
+                answers);
+    }
+}

@@ -1,0 +1,92 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/** Shows a supplier what its customers' gates decided about the parts whose codes it drew. Clerks' names, remarks and measurements stay there. */
+@ApplicationScoped
+@Allowed(Role.SUPPLIER)
+public class ReadingGateAnswers {
+    private static final int DAYS_MAX = 90;
+
+    /** A part counts with its last decision; a second scan of a part that is in says nothing about the part. */
+    private static final String DECISIONS = """
+            SELECT p.name, s.ref, s.decision, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.decided_at)
+            FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
+            JOIN receiving_scan s ON s.ref = d.ref
+            WHERE a.party_id = ? AND s.decided_at > ? AND s.reasons NOT LIKE '%ALREADY_RECEIVED%' AND NOT EXISTS (
+              SELECT 1 FROM receiving_scan n WHERE n.ref = s.ref AND n.item_index = s.item_index
+              AND (n.decided_at, n.place) > (s.decided_at, s.place) AND n.reasons NOT LIKE '%ALREADY_RECEIVED%')
+            GROUP BY p.name, s.ref, s.decision, s.reasons, s.decided_at DIV 86400000""";
+
+    /**
+     * Parts of a batch with the same decision on one day.
+     *
+     * @param among from the lowest to the highest of their indices
+     */
+    public record GateAnswer(
+            String customer,
+            String part,
+            String ref,
+            Decision decision,
+            List<Reason> reasons,
+            int parts,
+            Run.Span among,
+            long at) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    ReadingGateAnswers(Databases databases, Organisations organisations, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** Newest first. */
+    public List<GateAnswer> newest() {
+        return organisations.parties(user.required().organisation()).stream()
+                .flatMap(party -> of(party).stream())
+                .sorted(Comparator.comparingLong(GateAnswer::at).reversed())
+                .toList();
+    }
+
+    private List<GateAnswer> of(Party party) {
+        String customer =
+                organisations.find(party.tenant()).map(Organisation::name).orElse("");
+        Sql query = Sql.of(
+                DECISIONS,
+                party.id(),
+                clock.millis() - Duration.ofDays(DAYS_MAX).toMillis());
+        return databases.of(
+                party.tenant(),
+                session -> query.list(
+                        session,
+                        row -> new GateAnswer(
+                                customer,
+                                row.getString(1),
+                                row.getString(2),
+                                Decision.valueOf(row.getString(3)),
+                                GateScan.reasons(row.getString(4)),
+                                row.getInt(5),
+                                new Run.Span(row.getInt(6), row.getInt(7)),
+                                row.getLong(8))));
+    }
+}

@@ -1,0 +1,52 @@
+package com.jitrace.app.goods.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.zxing.BinaryBitmap;
+import com.google.zxing.RGBLuminanceSource;
+import com.google.zxing.common.HybridBinarizer;
+import com.google.zxing.qrcode.QRCodeReader;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.rendering.PDFRenderer;
+import org.junit.jupiter.api.Test;
+
+class LabelSheetsTest {
+    private static final String GTIN = "09506000134352";
+    private static final String SITE = "https://codes.example/01/" + GTIN + "/21/";
+
+    @Test
+    void eachLabelCutFromAPrintedSheetScansAsItsOwnLink() throws Exception {
+        List<String> codes =
+                IntStream.range(10, 34).mapToObj(i -> "WWWWWMMMMM00000000" + i).toList();
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (LabelSheets sheets = new LabelSheets()) {
+            sheets.addPage(GTIN, codes, code -> SITE + code);
+            sheets.writeTo(file);
+        }
+        try (PDDocument document = Loader.loadPDF(file.toByteArray())) {
+            BufferedImage sheet = new PDFRenderer(document).renderImageWithDPI(0, 200);
+            int width = sheet.getWidth() / 3;
+            int height = sheet.getHeight() / 8;
+            for (int i = 0; i < codes.size(); i++) {
+                int[] label = sheet.getRGB(i % 3 * width, i / 3 * height, width, height, null, 0, width);
+                assertThat(new QRCodeReader()
+                                .decode(new BinaryBitmap(
+                                        new HybridBinarizer(new RGBLuminanceSource(width, height, label))))
+                                .getText())
+                        .isEqualTo(SITE + codes.get(i));
+            }
+        }
+    }
+
+    @Test
+    void noCharacterOfALinkIsACommandForALabelPrinter() {
+        assertThat(Label.zpl("https://a.example/~b_c", GTIN, "CODE"))
+                .startsWith("^XA")
+                .contains("^FH^FDMA,https://a.example/_7Eb_5Fc^FS", "(21)CODE^FS^XZ");
+    }
+}

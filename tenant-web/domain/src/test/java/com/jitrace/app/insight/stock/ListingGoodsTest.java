@@ -1,0 +1,83 @@
+package com.jitrace.app.insight.stock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.jitrace.app.goods.capture.PackingIntoCases;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ListingGoodsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final ListingGoods listing = APPLICATION.the(ListingGoods.class);
+    private final TestChannel wine = TestChannel.of("Listed wine");
+    private final GoodsFilter all = new GoodsFilter("", wine.product(), "", "", GoodsFilter.Stage.CURRENT);
+
+    private List<GoodsRow> rows() {
+        return listing.page(all, ListingGoods.Sorting.MOST, 1).rows();
+    }
+
+    @Test
+    void aBrandSeesItsGoodsEverywhereAndAShopOnlyThoseThatItHasOrExpects() {
+        wine.ship(wine.items(0, 29));
+        wine.receive(wine.items(0, 19));
+        wine.sell(wine.items(5, 6));
+
+        assertThat(wine.asBrand(this::rows))
+                .extracting(GoodsRow::items, GoodsRow::movable)
+                .containsExactly(tuple(40, true), tuple(30, true), tuple(18, false), tuple(10, false));
+        assertThat(wine.asShop(this::rows))
+                .extracting(GoodsRow::items, GoodsRow::movable)
+                .containsExactly(tuple(18, true), tuple(10, true));
+        assertThat(wine.asBrand(() -> listing.items(new GoodsFilter(wine.ref(), "", "", "DE", GoodsFilter.Stage.SOLD))))
+                .isEqualTo(2);
+        assertThat(wine.asBrand(() -> listing.items(new GoodsFilter("%", "", "", "", GoodsFilter.Stage.CURRENT))))
+                .isZero();
+        assertThat(wine.asBrand(() -> listing.items(new GoodsFilter("酒", "酒", "酒", "酒", GoodsFilter.Stage.CURRENT))))
+                .isZero();
+        assertThatThrownBy(() -> wine.brand().as(Role.CLERK, this::rows)).isInstanceOf(NotAllowed.class);
+    }
+
+    @Test
+    void aRowIsExactlyItsItemsAndNothingOnceItHasChanged() {
+        wine.ship(wine.items(10, 14));
+        List<GoodsRow> shown = wine.asBrand(this::rows);
+        Set<String> stock = Set.of(shown.getFirst().key());
+        Selection both = new Selection.OfRanges(List.of(wine.items(0, 9), wine.items(15, 59)));
+
+        assertThat(wine.asBrand(() -> listing.chosen(stock))).contains(both);
+        assertThat(wine.asBrand(
+                        () -> listing.allBut(all, 95, Set.of(shown.get(1).key()))))
+                .contains(both);
+        assertThat(wine.asShop(() -> listing.chosen(stock))).isEmpty();
+
+        wine.ship(wine.items(0, 0));
+        assertThat(wine.asBrand(() -> listing.chosen(stock))).isEmpty();
+        assertThat(wine.asBrand(() -> listing.allBut(all, 95, Set.of()))).isEmpty();
+    }
+
+    @Test
+    void aRowThatLiesOnAPalletTravelsAsThatPallet() {
+        wine.asBrand(() -> APPLICATION
+                .the(PackingIntoCases.class)
+                .pack(new PackingIntoCases.Line(wine.items(60, 71), "", 6, true), Optional.of(TestChannel.HAMBURG)));
+        APPLICATION.settle();
+        wine.ship(wine.asBrand(() -> listing.chosen(Set.of(rows().getLast().key())))
+                .orElseThrow());
+
+        assertThat(wine.asShop(() -> APPLICATION.the(ListingUnits.class).page("", 1))
+                        .rows())
+                .extracting(ListingUnits.UnitRow::cases, ListingUnits.UnitRow::items)
+                .contains(tuple(2, Map.of(wine.ref(), 12L)));
+    }
+}

@@ -1,0 +1,66 @@
+package com.jitrace.app.supply.recall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.entry.Scope;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class AnsweringRecallsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final AnsweringRecalls answering = APPLICATION.the(AnsweringRecalls.class);
+    private final Recalling recalling = APPLICATION.the(Recalling.class);
+    private final TestChannel wine = TestChannel.of("Recalled wine");
+
+    private Recalling.Published recalled(Scope scope) {
+        Recalling.Asked asked =
+                (Recalling.Asked) wine.asBrand(() -> recalling.ask(scope, new RecallNotice("Glass", "Bring it back")));
+        SignedIn second =
+                new SignedIn("2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
+        APPLICATION.as(second, () -> APPLICATION.the(TwoPersons.class).decide(asked.approvalId(), true));
+        APPLICATION.settle();
+        return wine.asBrand(recalling::published).getFirst();
+    }
+
+    @Test
+    void aHolderIsAskedAboutItsShareAndNoOtherCanAnswerForIt() {
+        wine.ship(wine.items(0, 9));
+        wine.receive(wine.items(0, 9));
+        Scope scope = new Scope.OfItems(new Selection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
+        Recalling.Published recall = recalled(scope);
+        String party = wine.shop().party(wine.brand());
+        TestOrganisation other = TestChannel.authorised("Bystander");
+
+        assertThat(recall.scope()).as("what lifting it names").isEqualTo(scope);
+        assertThat(wine.asShop(answering::questions))
+                .extracting(AnsweringRecalls.HolderQuestion::items)
+                .containsExactly(4L);
+        assertThat(other.as(Role.DISTRIBUTOR, answering::questions)).isEmpty();
+        for (String named : List.of(party, other.party(wine.brand()))) {
+            assertThat(other.as(
+                            Role.DISTRIBUTOR, () -> answering.answer(named, recall.id(), RecallProgress.Answer.BACK)))
+                    .isFalse();
+        }
+        assertThat(wine.asShop(() -> answering.answer(party, recall.id(), RecallProgress.Answer.HELD)))
+                .isTrue();
+        assertThat(wine.asBrand(() -> answering.progress(recall.id()))
+                        .orElseThrow()
+                        .answers())
+                .isEqualTo(Map.of(
+                        party,
+                        new RecallProgress.Reply(
+                                RecallProgress.Answer.HELD,
+                                4,
+                                APPLICATION.clock().millis())));
+    }
+}

@@ -1,0 +1,42 @@
+package com.jitrace.app.sync.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/** Compares the sums that the projection kept with those that their migration makes from runs and events, so each checks the other. */
+final class SumsOfRuns {
+    private static final String SUMS =
+            "SELECT CONCAT_WS(' ', ref, custodian, addressee, place, status, product_id, items) FROM rm_holding"
+                    + " UNION ALL SELECT CONCAT_WS(' ', epoch_day, ref, custodian, place, product_id, items) FROM rm_sale WHERE items <> 0"
+                    + " UNION ALL SELECT CONCAT_WS(' ', ref, addressee, SUM(open_items)) FROM rm_shipment WHERE open_items > 0"
+                    + " GROUP BY ref, addressee";
+
+    private SumsOfRuns() {}
+
+    static void agree(OrganisationId organisation) throws IOException {
+        String migration;
+        try (InputStream file =
+                Objects.requireNonNull(SumsOfRuns.class.getResourceAsStream("/db/readmodel/V4__sums_of_goods.sql"))) {
+            migration = new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("--.*", "");
+        }
+        Databases databases = TestApplication.running().the(Databases.class);
+        List<String> kept = databases.of(organisation, Sql.of(SUMS)::texts);
+        List<String> made = databases.of(organisation, session -> {
+            Arrays.stream(migration.strip().split(";"))
+                    .map(step -> step.replaceFirst("(?s)CREATE TABLE (\\w+).*", "DELETE FROM $1"))
+                    .forEach(step -> Sql.of(step).execute(session));
+            return Sql.of(SUMS).texts(session);
+        });
+        assertThat(kept).containsExactlyInAnyOrderElementsOf(made);
+    }
+}

@@ -1,0 +1,94 @@
+package com.jitrace.app.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.chain.entry.Act;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** A brand with 100 codes of a product, the first 60 released as a lot, and a shop that may deal in them. */
+public record TestChannel(TestOrganisation brand, TestOrganisation shop, String product, String ref) {
+    public static final PlaceInput LYON = new PlaceInput("FR-ARA", "");
+    public static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "");
+    public static final String LOT = "L-224";
+
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final MovingItems MOVING = APPLICATION.the(MovingItems.class);
+    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Estate");
+    private static final TestOrganisation SHOP = authorised("Merchant");
+
+    /** A further partner of the brand. */
+    public static TestOrganisation authorised(String name) {
+        TestOrganisation partner = TestOrganisation.partner(APPLICATION, name, BRAND);
+        long now = APPLICATION.clock().millis();
+        BRAND.as(
+                Role.BRAND_ADMIN,
+                () -> APPLICATION
+                        .the(Authorising.class)
+                        .authorise(
+                                partner.party(BRAND),
+                                new Authorising.Scope(
+                                        Set.of(Act.RECEIVE, Act.SHIP, Act.SELL, Act.RETURN, Act.CORRECT),
+                                        Set.of("*"),
+                                        Set.of("*"),
+                                        now,
+                                        now + Duration.ofDays(365).toMillis())));
+        APPLICATION.settle();
+        return partner;
+    }
+
+    /** Each channel has a product of its own; brand and shop are shared, because making an organisation takes seconds. */
+    public static TestChannel of(String productName) {
+        String product = BRAND.product(productName);
+        TestChannel channel = new TestChannel(BRAND, SHOP, product, BRAND.codes(product, 100));
+        certified(channel.asBrand(() -> MOVING.releaseLot(channel.items(0, 59), LOT, Optional.of(LYON))));
+        return channel;
+    }
+
+    public <T> T asBrand(Supplier<T> work) {
+        return brand.as(Role.BRAND_ADMIN, work);
+    }
+
+    public <T> T asShop(Supplier<T> work) {
+        return shop.as(Role.DISTRIBUTOR, work);
+    }
+
+    public Selection.Range items(int first, int last) {
+        return new Selection.Range(ref, first, last);
+    }
+
+    public String code(int index) {
+        return APPLICATION
+                .the(CodeLookup.class)
+                .locate(ref, index)
+                .orElseThrow()
+                .code()
+                .value();
+    }
+
+    public void ship(Selection items) {
+        certified(asBrand(() -> MOVING.ship(items, shop.party(brand), Optional.of(LYON))));
+    }
+
+    public void receive(Selection items) {
+        certified(asShop(() -> MOVING.receive(items, Optional.of(HAMBURG))));
+    }
+
+    public void sell(Selection items) {
+        certified(asShop(() -> MOVING.sell(items, HAMBURG)));
+    }
+
+    public static void certified(Recorded recorded) {
+        assertThat(recorded).isInstanceOf(Recorded.Waiting.class);
+        APPLICATION.settle();
+    }
+}

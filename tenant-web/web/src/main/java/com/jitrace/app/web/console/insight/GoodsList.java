@@ -1,0 +1,175 @@
+package com.jitrace.app.web.console.insight;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.insight.stock.CountingRecalled;
+import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.GoodsRow;
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.text.Collator;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The list of goods as the address asks for it, and the rows that a person chose in it. */
+@Named
+@RequestScoped
+public class GoodsList {
+    /**
+     * A row in words.
+     *
+     * @param state issued, released, incoming, way, late, sold or another status
+     * @param acts what can be recorded next, the likeliest first; separated by blanks
+     */
+    public record GoodsLine(GoodsRow row, String product, String state, String acts, long recalled) {}
+
+    private final ListingGoods listing;
+    private final CountingRecalled recalls;
+    private final KnownNames names;
+    private final Here here;
+    private final Shell shell;
+    private final Map<String, ListPage<GoodsLine>> pages = new HashMap<>();
+    private @Nullable List<FilterOption> countries;
+    private @Nullable List<FilterOption> holders;
+    private long movable = -1;
+
+    @Inject
+    GoodsList(ListingGoods listing, CountingRecalled recalls, KnownNames names, Here here, Shell shell) {
+        this.listing = listing;
+        this.recalls = recalls;
+        this.names = names;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    private GoodsFilter filter() {
+        return filter(
+                here.page().equals("incoming")
+                        ? GoodsFilter.Stage.INCOMING
+                        : here.choice("state", GoodsFilter.Stage.CURRENT));
+    }
+
+    private GoodsFilter filter(GoodsFilter.Stage stage) {
+        return new GoodsFilter(here.text("q"), here.text("product"), here.text("with"), here.text("place"), stage);
+    }
+
+    public ListPage<GoodsLine> page() {
+        return pages.computeIfAbsent(
+                "", asked -> lines(filter(), here.choice("sort", ListingGoods.Sorting.NEWEST), here.pageNumber()));
+    }
+
+    /** The rows that have been at this stage longest. */
+    public ListPage<GoodsLine> oldest(String stage) {
+        return pages.computeIfAbsent(
+                stage, asked -> lines(filter(GoodsFilter.Stage.valueOf(asked)), ListingGoods.Sorting.OLDEST, 1));
+    }
+
+    private ListPage<GoodsLine> lines(GoodsFilter filter, ListingGoods.Sorting sorting, int number) {
+        ListPage<GoodsRow> page = listing.page(filter, sorting, number);
+        List<GoodsGroup> groups = page.map(GoodsRow::group).rows();
+        Map<String, KnownNames.BatchProduct> products =
+                names.products(groups.stream().map(GoodsGroup::ref).toList());
+        Map<GoodsGroup, Long> recalled = recalls.among(groups, products);
+        return page.map(row -> new GoodsLine(
+                row,
+                Optional.ofNullable(products.get(row.group().ref()))
+                        .map(KnownNames.BatchProduct::name)
+                        .orElse(row.group().ref()),
+                state(row),
+                acts(row),
+                recalled.getOrDefault(row.group(), 0L)));
+    }
+
+    private static String state(GoodsRow row) {
+        if (!row.group().isOnTheWay()) {
+            return row.group().status();
+        }
+        return row.late() ? "late" : row.movable() ? "incoming" : "way";
+    }
+
+    private static String acts(GoodsRow row) {
+        if (row.group().isOnTheWay()) {
+            return "receive";
+        }
+        return row.group().status().equals(ItemState.ISSUED) ? "release" : "ship sell pack";
+    }
+
+    /** The items on all pages that the person can act on. */
+    public long movable() {
+        if (movable < 0) {
+            movable = listing.movableItems(filter());
+        }
+        return movable;
+    }
+
+    /** The goods of the ticked rows, or of all rows but those without a tick; empty when they have changed since the page was made. */
+    public Optional<Selection> chosen() {
+        if (!here.texts("unit").isEmpty()) {
+            return Optional.of(new Selection.Codes(here.texts("unit")));
+        }
+        Set<String> ticked = Set.copyOf(here.texts("row"));
+        return here.text("all").isEmpty()
+                ? listing.chosen(ticked)
+                : listing.allBut(
+                        filter(),
+                        here.number("all", 0),
+                        here.texts("shown").stream()
+                                .filter(key -> !ticked.contains(key))
+                                .collect(Collectors.toSet()));
+    }
+
+    public List<FilterOption> stages() {
+        return Arrays.stream(GoodsFilter.Stage.values())
+                .skip(1)
+                .map(stage -> stage.name().toLowerCase(Locale.ROOT))
+                .map(stage -> new FilterOption(stage, shell.say("stage." + stage)))
+                .toList();
+    }
+
+    public List<FilterOption> holders() {
+        if (holders == null) {
+            holders = Stream.concat(
+                            Stream.of(new FilterOption(GoodsFilter.SELF, shell.say("insight.you"))),
+                            sorted(names.parties().entrySet().stream()
+                                            .filter(one -> !names.ownParties().contains(one.getKey()))
+                                            .map(one -> new FilterOption(one.getKey(), one.getValue())))
+                                    .stream())
+                    .toList();
+        }
+        return holders;
+    }
+
+    /** The countries with goods, and the region in the address. */
+    public List<FilterOption> places() {
+        if (countries == null) {
+            countries = sorted(Stream.concat(listing.countries().stream(), Stream.of(here.text("place")))
+                    .filter(code -> !code.isEmpty())
+                    .distinct()
+                    .map(code -> new FilterOption(
+                            code, Regions.name(code, shell.text().language()))));
+        }
+        return countries;
+    }
+
+    private List<FilterOption> sorted(Stream<FilterOption> options) {
+        return options.sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(shell.locale())))
+                .toList();
+    }
+}

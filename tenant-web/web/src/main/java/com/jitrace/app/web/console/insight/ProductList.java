@@ -1,0 +1,76 @@
+package com.jitrace.app.web.console.insight;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The brand's products: page by page, as drafts, and for choosing in forms. */
+@Named
+@RequestScoped
+public class ProductList {
+    /** Forms that offer more products or orders are made only when they are opened, so that the lists behind them stay fast. */
+    private static final int CHOICES_AT_ONCE_MAX = 200;
+
+    private final ListingProducts listing;
+    private final ProductDrafts kept;
+    private final Here here;
+    private @Nullable ListPage<ListingProducts.ProductRow> page;
+    private @Nullable List<ListingProducts.ProductName> names;
+    private @Nullable List<ListingProducts.OrderName> orders;
+    private @Nullable List<ProductDrafts.DraftName> drafts;
+    private @Nullable Boolean many;
+
+    @Inject
+    ProductList(ListingProducts listing, ProductDrafts kept, Here here) {
+        this.listing = listing;
+        this.kept = kept;
+        this.here = here;
+    }
+
+    public ListPage<ListingProducts.ProductRow> page() {
+        if (page == null) {
+            page = listing.products(here.text("q"), here.pageNumber());
+        }
+        return page;
+    }
+
+    /** The hash of a product's main picture, or "". */
+    public String picture(Product product) {
+        return product.sheet().pictures().stream().findFirst().orElse("");
+    }
+
+    public List<ProductDrafts.DraftName> drafts() {
+        if (drafts == null) {
+            drafts = kept.all();
+        }
+        return drafts;
+    }
+
+    public List<ListingProducts.ProductName> names() {
+        if (names == null) {
+            names = listing.names();
+        }
+        return names;
+    }
+
+    public List<ListingProducts.OrderName> orders() {
+        if (orders == null) {
+            orders = listing.certifiedOrders();
+        }
+        return orders;
+    }
+
+    public boolean isMany() {
+        if (many == null) {
+            many = Math.max(listing.productCount(), listing.orderCount()) > CHOICES_AT_ONCE_MAX;
+        }
+        return many;
+    }
+}

@@ -1,0 +1,108 @@
+package com.jitrace.app.web.console.layout;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.security.PageAccess;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The entries of the navigation for a person's roles. {@link PageAccess} decides what may be opened. */
+final class Menu {
+    static final int ENTRIES_MAX = 7;
+
+    /** An entry leads to its first page; its pages are the links under the title. */
+    record Section(String name, String icon, List<String> pages) {
+        Section(String name, String icon, String... pages) {
+            this(name, icon, List.of(pages));
+        }
+    }
+
+    private static final Section TODAY = new Section("today", "home", "home", "numbers");
+    private static final Section TRACE = new Section("trace", "turn", "trace");
+    private static final Section SETTINGS =
+            new Section("settings", "gear", "team", "brand", "gates", "security", "account");
+
+    private Menu() {}
+
+    private static List<Section> of(Role role) {
+        return switch (role) {
+            case BRAND_ADMIN, BRAND_USER ->
+                List.of(
+                        new Section("overview", "home", "home", "numbers", "approvals"),
+                        new Section("products", "box", "products", "parts", "bill"),
+                        new Section("codes", "code", "codes"),
+                        new Section("goods", "truck", "goods", "units", "incoming", "receive", "assemble"),
+                        new Section("partners", "people", "partners"),
+                        new Section("alerts", "bell", "reports", "quality", "recalls", "trace"));
+            case DISTRIBUTOR ->
+                List.of(
+                        TODAY,
+                        new Section("goods", "truck", "goods", "units", "incoming", "trace"),
+                        new Section("brands", "people", "brands"),
+                        new Section("questions", "say", "questions"));
+            case SUPPLIER ->
+                List.of(
+                        TODAY,
+                        new Section("parts", "part", "supplies", "partrecords", "assemble", "trace", "brands"),
+                        new Section("deliveries", "truck", "deliveries"),
+                        new Section("notices", "bell", "quality"));
+            case CLERK ->
+                List.of(
+                        new Section("receive", "cam", "receive"),
+                        new Section("assemble", "tool", "assemble"),
+                        TRACE,
+                        TODAY);
+            case OPERATOR ->
+                List.of(
+                        TODAY,
+                        new Section("applications", "file", "applications", "proposals"),
+                        new Section("organisations", "people", "organisations", "reports"),
+                        new Section("network", "twin", "network", "platform"),
+                        new Section("jobs", "work", "jobs"));
+            case AUDITOR ->
+                List.of(
+                        new Section("search", "find", "search"),
+                        TRACE,
+                        new Section("reports", "say", "reports", "quality"),
+                        new Section("log", "lock", "security"));
+        };
+    }
+
+    /** Each page once. Settings come last; what is too much before them goes behind "More". */
+    static List<Section> of(SignedIn who) {
+        Set<String> placed = new HashSet<>();
+        List<Section> all = new ArrayList<>();
+        for (Section section : Stream.concat(
+                        who.roles().stream().sorted().flatMap(role -> of(role).stream()), Stream.of(SETTINGS))
+                .toList()) {
+            List<String> pages = section.pages().stream()
+                    .filter(page -> PageAccess.allows(address(page), who) && !placed.contains(page))
+                    .toList();
+            if (placed.addAll(pages)) {
+                all.add(new Section(section.name(), section.icon(), pages));
+            }
+        }
+        if (all.size() > ENTRIES_MAX) {
+            List<Section> surplus = all.subList(ENTRIES_MAX - 2, all.size() - 1);
+            Section more = new Section(
+                    "more",
+                    "menu",
+                    surplus.stream().flatMap(one -> one.pages().stream()).toList());
+            surplus.clear();
+            surplus.add(more);
+        }
+        return all;
+    }
+
+    /** The address of the page that this person sees first. */
+    static String start(SignedIn who) {
+        return address(of(who).getFirst().pages().getFirst());
+    }
+
+    static String address(String page) {
+        return "/console/" + page + ".xhtml";
+    }
+}

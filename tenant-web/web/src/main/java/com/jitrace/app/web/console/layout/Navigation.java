@@ -1,0 +1,98 @@
+package com.jitrace.app.web.console.layout;
+
+import com.jitrace.app.insight.numbers.FollowingChanges;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.web.security.PageAccess;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What stands around every page: the menu, the links under the title, the running jobs. */
+@Named
+@RequestScoped
+public class Navigation {
+    /** Pages about one thing, with the list to which they belong. */
+    private static final Map<String, String> BELOW =
+            Map.of("product", "products", "item", "goods", "import", "goods", "qualitynotice", "quality");
+
+    /** @param pages all that it leads to, separated by blanks */
+    public record MenuLink(String page, String label, String icon, String pages, boolean current) {}
+
+    private final CurrentUser user;
+    private final FollowingChanges changes;
+    private final Here here;
+    private final Shell shell;
+    private long jobs = -1;
+    private @Nullable List<Menu.Section> sections;
+
+    @Inject
+    Navigation(CurrentUser user, FollowingChanges changes, Here here, Shell shell) {
+        this.user = user;
+        this.changes = changes;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    private Stream<Menu.Section> sections() {
+        if (sections == null) {
+            sections = Menu.of(user.required());
+        }
+        return sections.stream();
+    }
+
+    public List<MenuLink> entries() {
+        String page = BELOW.getOrDefault(here.page(), here.page());
+        return sections()
+                .map(one -> new MenuLink(
+                        one.pages().getFirst(),
+                        shell.say("menu." + one.name()),
+                        one.icon(),
+                        String.join(" ", one.pages()),
+                        one.pages().contains(page)))
+                .toList();
+    }
+
+    /** The pages beside this one; none if it is alone. */
+    public List<MenuLink> neighbours() {
+        return sections()
+                .map(Menu.Section::pages)
+                .filter(pages -> pages.size() > 1 && pages.contains(here.page()))
+                .flatMap(List::stream)
+                .map(page -> new MenuLink(page, shell.say("nav." + page), "", page, page.equals(here.page())))
+                .toList();
+    }
+
+    /** Whether the signed-in person may open this page. */
+    public boolean allows(String page) {
+        return PageAccess.allows(Menu.address(page), user.required());
+    }
+
+    public long jobs() {
+        if (jobs < 0) {
+            jobs = changes.openJobs();
+        }
+        return jobs;
+    }
+
+    /** What {@link PulseServlet} answers as long as this page is up to date. */
+    public String stamp() {
+        return changes.stamp();
+    }
+
+    /** The first letters of a name's first two words. */
+    public String initials(String name) {
+        return Arrays.stream(name.split("\\s+"))
+                .filter(word -> !word.isEmpty())
+                .limit(2)
+                .map(word -> Character.toString(word.codePointAt(0)))
+                .collect(Collectors.joining())
+                .toUpperCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,29 @@
+package com.jitrace.app.web.console.layout;
+
+import com.jitrace.app.insight.numbers.FollowingChanges;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+
+/** Answers open pages with a text that changes when they should be renewed. */
+@WebServlet("/console/pulse")
+public class PulseServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+
+    private final transient FollowingChanges changes;
+
+    @Inject
+    public PulseServlet(FollowingChanges changes) {
+        this.changes = changes;
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        String stamp = changes.stamp();
+        response.setContentType("text/plain; charset=utf-8");
+        response.getWriter().write(stamp);
+    }
+}

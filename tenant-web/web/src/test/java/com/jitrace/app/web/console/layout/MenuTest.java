@@ -1,0 +1,62 @@
+package com.jitrace.app.web.console.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MenuTest {
+    private static SignedIn with(Role... roles) {
+        return new SignedIn("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
+    }
+
+    private static List<String> pages(SignedIn who) {
+        return Menu.of(who).stream()
+                .flatMap(section -> section.pages().stream())
+                .toList();
+    }
+
+    @Test
+    void aBrandUserHasTheEntriesOfAnAdministratorWithoutPartners() {
+        assertThat(Menu.of(with(Role.BRAND_ADMIN)))
+                .extracting(Menu.Section::name)
+                .containsExactly("overview", "products", "codes", "goods", "partners", "alerts", "settings");
+        assertThat(Menu.of(with(Role.BRAND_USER)))
+                .extracting(Menu.Section::name)
+                .containsExactly("overview", "products", "codes", "goods", "alerts", "settings");
+    }
+
+    @Test
+    void anyRolesTogetherGiveAtMostSevenEntriesAndEachPageOnce() {
+        for (int bits = 1; bits < 1 << Role.values().length; bits++) {
+            int chosen = bits;
+            Role[] roles = IntStream.range(0, Role.values().length)
+                    .filter(i -> (chosen >> i & 1) == 1)
+                    .mapToObj(i -> Role.values()[i])
+                    .toArray(Role[]::new);
+            assertThat(Menu.of(with(roles)))
+                    .hasSizeLessThanOrEqualTo(7)
+                    .allMatch(section -> Texts.in(Language.ENGLISH).has("menu." + section.name()));
+            assertThat(pages(with(roles)))
+                    .doesNotHaveDuplicates()
+                    .allMatch(page -> Texts.in(Language.ENGLISH).has("nav." + page))
+                    .containsAll(Arrays.stream(roles)
+                            .flatMap(role -> pages(with(role)).stream())
+                            .toList());
+        }
+    }
+
+    @Test
+    void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
+        assertThat(Menu.start(with(Role.CLERK))).isEqualTo("/console/receive.xhtml");
+        assertThat(Menu.start(with(Role.AUDITOR))).isEqualTo("/console/search.xhtml");
+        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR))).isEqualTo("/console/home.xhtml");
+    }
+}
