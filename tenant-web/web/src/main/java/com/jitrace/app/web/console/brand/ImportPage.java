@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.capture.ImportFile;
 import com.jitrace.app.goods.capture.ImportingInBackground;
