@@ -45,6 +45,7 @@ public class SecurityFilter implements Filter {
     private static final Logger LOG = Logger.getLogger(SecurityFilter.class.getName());
     private static final int NONCE_BYTES = 18;
     private final LargeBodies largeBodies = new LargeBodies(Runtime.getRuntime().maxMemory());
+    private final SignInSlots signIns = new SignInSlots();
     private final TrustedProxies proxies;
     private final List<Rule> rules;
     private final AnswerHeaders answerHeaders;
@@ -112,7 +113,8 @@ public class SecurityFilter implements Filter {
             return;
         }
         HttpServletRequest limited = new LimitedRequest(request, BodyRule.limit(asked.path(), asked.contentType()));
-        try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null)) {
+        try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null);
+                Slots.Slot ofSignIn = signIns.admit(asked, limited)) {
             chain.doFilter(new BoundRequest(limited, response, sessions), response);
         } catch (IOException | ServletException | RuntimeException broken) {
             Answering.answer(
