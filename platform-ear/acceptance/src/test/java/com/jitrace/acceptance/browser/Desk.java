@@ -4,10 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
-import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -37,9 +37,12 @@ final class Desk implements AutoCloseable {
               return `#${ofAct.closest('form').id} [name=act][value=${ofAct.dataset.for.split(' ')[0]}]`;
             }""";
 
+    private static final String VIOLATIONS = """
+            axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'], iframes: false})
+              .then(({violations}) => violations.map(rule => rule.id + ' ' + rule.nodes[0].html))""";
+
     private static final int CLICKS_TO_SIGHT_MAX = 4;
 
-    private final Site site;
     private final BrowserContext context;
     private final Page page;
     private final List<String> broken = new ArrayList<>();
@@ -47,7 +50,6 @@ final class Desk implements AutoCloseable {
     private static final AtomicInteger LOADS = new AtomicInteger();
 
     private Desk(Site site, Browser browser) {
-        this.site = site;
         context = browser.newContext(new Browser.NewContextOptions()
                 .setViewportSize(1200, 900)
                 .setLocale("en")
@@ -237,14 +239,16 @@ final class Desk implements AutoCloseable {
         assertThat(violations(page)).as("accessibility of " + name).isEmpty();
     }
 
+    /** Runs axe in the page itself: {@link AxeBuilder#analyze} loads it anew and opens a second page for each check. */
     static List<String> violations(Page page) {
-        List<Rule> violations = new AxeBuilder(page)
-                .withTags(List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"))
-                .analyze()
-                .getViolations();
-        return violations.stream()
-                .map(rule -> rule.getId() + " " + rule.getNodes().get(0).getHtml())
-                .toList();
+        List<String> found = new ArrayList<>();
+        for (Frame frame : page.frames()) {
+            if (!Boolean.TRUE.equals(frame.evaluate("'axe' in window"))) {
+                frame.evaluate(AxeBuilder.getAxeScript());
+            }
+            ((List<?>) frame.evaluate(VIOLATIONS)).forEach(violation -> found.add(String.valueOf(violation)));
+        }
+        return found;
     }
 
     @Override

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.Running;
 import com.jitrace.rules.Shown;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
@@ -17,6 +18,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every page and dialog that a role reaches by its menu, in both languages and themes, at 390 and 1280 pixels; {@code
+ * Every page and dialog of each role and of visitors, in both languages and themes, at 390 and 1280 pixels; {@code
  * target/screenshots/every-page.html} shows them all. An everyday run sees each of them once, as the other walks do not: Chinese, dark and narrow.
  */
 @Tag("show-console-pages")
@@ -46,12 +48,15 @@ class EveryPageIT {
                     "bill-of",
                     "by-product",
                     "offer",
+                    "report",
+                    "quality-notice",
                     "to-revoke")
             .map(id -> "a[data-testid=" + id + "]")
             .collect(Collectors.joining(","));
 
     private final List<String> faults = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
+    private final Set<String> reached = new HashSet<>();
     private final StringBuilder sheet =
             new StringBuilder("<!DOCTYPE html><meta charset=utf-8><style>img{height:320px;margin:4px}</style>");
     private int views;
@@ -62,31 +67,41 @@ class EveryPageIT {
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
             site.awaitParts();
+            OpenedThings things = new OpenedThings(site);
+            things.fillLists();
             for (String role : ROLES) {
                 try (Desk desk = Desk.signIn(site, browser, role)) {
-                    desk.page().onConsoleMessage(message -> {
-                        if (message.type().equals("error")) {
-                            faults.add(role + " " + message.location() + ": " + message.text());
-                        }
-                    });
-                    walk(site, role, desk.page());
+                    walk(site, role, desk.page(), things.addresses(role));
                 }
+            }
+            try (Desk desk = Desk.stranger(site, browser, "/console/signin.xhtml")) {
+                walk(site, "visitor", desk.page(), things.addressesOfVisitors());
+                desk.page().evaluate("document.body.append(document.createElement('button'))");
+                assertThat(Desk.violations(desk.page())).as("a planted fault").anyMatch(one -> one.startsWith("button-name"));
             }
         }
         Files.writeString(SHOTS.resolve("every-page.html"), sheet);
         System.out.println("console-pages: " + views + " views, " + faults.size() + " faults");
         assertThat(faults).isEmpty();
-        assertThat(seen).anyMatch(page -> page.endsWith("item-code")).anyMatch(page -> page.endsWith("deliveries"));
+        assertThat(reached)
+                .as("pages that were looked at")
+                .contains(Objects.requireNonNull(Running.root()
+                        .resolve("tenant-web/web/src/main/webapp/console")
+                        .toFile()
+                        .list()));
     }
 
-    private void walk(DemoSite site, String role, Page page) {
-        Deque<String> open = new ArrayDeque<>();
+    private void walk(DemoSite site, String role, Page page, List<String> outsideTheMenu) {
+        page.onConsoleMessage(message -> {
+            if (message.type().equals("error")) {
+                faults.add(role + " " + message.location() + ": " + message.text());
+            }
+        });
+        Deque<String> open = new ArrayDeque<>(outsideTheMenu);
         attributes(page, "[data-pages]", "data-pages")
                 .flatMap(pages -> Stream.of(pages.split(" ")))
                 .forEach(name -> open.add("/console/" + name + ".xhtml"));
-        if (role.equals(ROLES.getFirst())) {
-            Stream.of("signin", "apply", "help").forEach(name -> open.add("/console/" + name + ".xhtml"));
-        }
+
         while (!open.isEmpty()) {
             String address = open.remove();
             String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*", "").replaceAll("[?&]", "-");
@@ -102,6 +117,7 @@ class EveryPageIT {
                         lookWithDialogs(page, String.join("-", role, kind, language, theme));
                     }
                 }
+                reached.add(URI.create(page.url()).getPath().replace("/console/", ""));
                 attributes(page, FURTHER, "href").forEach(open::add);
             }
         }

@@ -1,0 +1,68 @@
+package com.jitrace.acceptance.browser;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the things whose pages the demo alone does not show: reports, a quality notice, files half imported, one-time links. */
+record OpenedThings(DemoSite site) {
+    private OrganisationClient as(String role) {
+        return new OrganisationClient(site, site.apiKey(role));
+    }
+
+    private static String code(String link) {
+        return link.replaceFirst(".*/", "");
+    }
+
+    /** Things that lists link to. A report about an unknown code goes to the operators. */
+    void fillLists() {
+        for (String state : List.of("SOLD", "UNKNOWN")) {
+            as("brand-admin")
+                    .post(
+                            "/api/v1/items/00000000000000/" + code(site.item(state)) + "/reports",
+                            "{\"kind\":\"OTHER\",\"details\":\"seen on a market\"}");
+        }
+        JsonObject part = Makers.row(
+                new OrganisationClient(site, "").get("/demo").getAsJsonObject().get("parts"), "state", "ARRIVING");
+        as("brand-admin")
+                .post(
+                        "/api/v1/quality-notices",
+                        Makers.notice(part.get("serial").getAsString()));
+    }
+
+    List<String> addresses(String role) {
+        List<String> addresses = new ArrayList<>(List.of("/console/search.xhtml?q=an"));
+        if (List.of("brand-admin", "brand-user", "distributor").contains(role)) {
+            String rows = "code,region\n" + code(site.item("OPEN")) + ",Nowhere\nno code,DE-HH\n";
+            addresses.add("/console/import.xhtml?id="
+                    + as(role).post("/api/v1/imports?act=sell", "text/csv", rows)
+                            .get("id")
+                            .getAsString());
+        }
+        return addresses;
+    }
+
+    List<String> addressesOfVisitors() {
+        OrganisationClient brand = as("brand-admin");
+        String colleague = Makers.row(brand.get("/api/v1/people"), "login", site.user("brand-user"))
+                .get("id")
+                .getAsString();
+        JsonObject invited = brand.post(
+                "/api/v1/people/invitations",
+                "{\"login\":\"new@demo\",\"name\":\"New colleague\",\"roles\":[\"BRAND_USER\"]}");
+        JsonObject applied = new OrganisationClient(site, "")
+                .post(
+                        "/api/v1/applications",
+                        "{\"legalName\":\"Valley Ltd\",\"displayName\":\"Valley\",\"domain\":\"valley.example\","
+                                + "\"prefixes\":\"69212345\",\"contact\":\"Office\",\"login\":\"office@valley\",\"codes\":1000}");
+        return List.of(
+                "/console/signin.xhtml",
+                "/console/apply.xhtml",
+                "/console/help.xhtml",
+                applied.get("page").getAsString(),
+                "/console/join.xhtml?token=" + invited.get("token").getAsString(),
+                brand.post("/api/v1/password-links/accounts/" + colleague, "{}")
+                        .get("page")
+                        .getAsString());
+    }
+}
