@@ -98,6 +98,9 @@ export async function proofs(v) {
     ['the state of the product is missing', without('product.' + product), 'sheet:none shown:none'],
     ['the brand is missing', without('party.' + brand), 'brand:none'],
     ['the openings were erased', a => delete a.proof.openings, 'places:none'],
+    ['another country', a => { a.journey[4].country = 'FR'; }, 'entries:no'],
+    ['another attribute', a => { a.product.attributes = {'wine.year': '1945'}; }, 'sheet:no'],
+    ['an owner that the record does not have', a => { a.owner = {key: 'x'}; }, 'shown:no'],
     ['another day', a => { a.sale.date = '2026-01-01'; }, 'places:no'],
     ['another region of the sale', a => { a.sale.region = 'DE-BE'; }, 'shown:no'],
     ['another state', a => { a.state = 'MATCH'; }, 'shown:no'],
@@ -108,6 +111,8 @@ export async function proofs(v) {
     ['rubbish among the entries', a => { a.proof.entries = null; }, 'state:no'],
   ].map(([name, spoil, expected]) => [name, async () => { const a = await whole(); spoil(a); return [a, {}]; }, expected]);
   cases.push(
+    ['the block is nine minutes old', async () => [await whole(), {now: 123 + 9 * 60000}], ''],
+    ['the block is of yesterday', async () => [await whole(), {now: 123 + 86400000}], 'age:none'],
     ['the page says something else', async () => [await whole(), {state: 'MATCH'}], 'shown:no'],
     ['another code of the batch', async () => [await whole(), {code: codes[1]}], 'code:no'],
     ['another GTIN', async () => [await whole(), {gtin: '0'.repeat(14)}], 'code:no'],

@@ -20,11 +20,12 @@
   async function once({verify, held}) {
     const region = new URLSearchParams(location.search).get('region');
     const {genesis} = await json('/chain/genesis');
-    const answer = await json(location.pathname + '?format=json' + (region ? '&region=' + encodeURIComponent(region) : ''));
+    const answer = await json(location.pathname + '?format=json&lang=' + document.documentElement.lang
+      + (region ? '&region=' + encodeURIComponent(region) : ''));
     const succession = await json('/chain/succession');
     const found = await verify(answer, {
       ...held(location.pathname), genesis, succession, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
-      fallback: () => load('/static/noble-ed25519.js', dataset.noble),
+      now: Date.now(), fallback: () => load('/static/noble-ed25519.js', dataset.noble),
     });
     return {answer, found, fits: found.steps.every(step => step.result === 'ok')};
   }
@@ -79,7 +80,9 @@
     const words = await panel.words();
     result.textContent = words['check.working'];
     try {
-      const {answer, found} = await prove(), steps = [...found.steps, ...await pictures(answer)];
+      const {answer, found} = await prove(), page = await load('/static/proved.js', dataset.proved);
+      const steps = [...found.steps, ...await pictures(answer), page.compare(words, answer)];
+      page.write(words, found);
       const all = steps.every(step => step.result === 'ok') ? 'ok' : steps.some(step => step.result === 'no') ? 'no' : 'none';
       show(words, {steps, facts: found.facts}, all);
     } catch (broken) {

@@ -178,18 +178,18 @@ const within = (list, ref, index) => (list || []).some(i => i.b === ref && i.r.s
   return index >= first && index <= (last ?? first);
 }));
 const MOVES = {released: ['MATCH', 'OPEN', 'MISMATCH', 'REPEATED'], sold: ['SOLD', 'MISMATCH'], owned: ['SOLD', 'YOURS', 'MISMATCH'],
-  issued: ['NOT_RELEASED'], cancelled: ['CANCELLED'], destroyed: ['CANCELLED']};
+  consumed: ['MISMATCH'], issued: ['NOT_RELEASED'], cancelled: ['CANCELLED'], destroyed: ['CANCELLED']};
 const OUT = ['unpack', 'ship', 'sell', 'cancel', 'destroy', 'claim', 'assemble'];
 const SEEN = ['ship', 'receive', 'observe', 'correct'];
-const RANK = ['ok', 'none', 'no'];
+const RANK = ['ok', 'none', 'no'], AGE_MINUTES_MAX = 10;
 
 /**
  * @param answer the verdict as JSON
- * @param ask {code, gtin (or ""): what the reader holds; state: what the page says; genesis, pinned: its hash; succession; fallback}
+ * @param ask {code, gtin (or ""): what the reader holds; state: what the page says; genesis, pinned: its hash; succession; fallback; now, unless it is a kept answer}
  * @return {steps: [{id, result: ok | no | none}], facts}; "none" = this answer holds nothing that could show it
  */
 export async function verify(answer, ask) {
-  const result = {}, facts = {}, notes = {}, {genesis} = ask, proof = answer.proof || {};
+  const result = {}, facts = {}, proved = {}, notes = {}, {genesis} = ask, proof = answer.proof || {};
   const mark = (id, rank) => { result[id] = RANK[Math.max(rank, RANK.indexOf(result[id]))]; };
   const hold = async (id, fits) => mark(id, await Promise.resolve().then(fits).catch(() => false) ? 0 : 2);
   const known = async (id, there, fits) => there ? hold(id, fits) : mark(id, 1);
@@ -226,7 +226,8 @@ export async function verify(answer, ask) {
     const block = JSON.parse(b.blockLeaf), size = await signed(b.checkpoint, b.index, b.blockLeaf, b.inclusion, 'block', true);
     if (!sets.has(block.set)) mark('signed', 1);
     await hold('state', async () => hex(await stateRoot(b.key, b.value, b.end, hashes(b.path))) === block.state);
-    Object.assign(facts, {height: block.height, time: block.time});
+    if (!(facts.time < block.time)) Object.assign(facts, {height: block.height, time: block.time});
+    if (ask.now) mark('age', (facts.minutes = Math.floor(Math.abs(ask.now - facts.time) / 60000)) < AGE_MINUTES_MAX ? 0 : 1);
     return size;
   };
   if (!proof.state) {
@@ -261,14 +262,16 @@ export async function verify(answer, ask) {
     await known('brand', brand, () => brand.name === answer.brand);
     await known('sheet', proof.sheet && product, async () => {
       const sheet = JSON.parse(proof.sheet);
-      return hex(await sha(text(proof.sheet))) === product.sheet && sheet.name === answer.product.name && sheet.description === answer.product.description;
+      return hex(await sha(text(proof.sheet))) === product.sheet && sheet.name === answer.product.name && sheet.description === answer.product.description
+        && jcs(sheet.attributes || {}) === jcs(answer.product.attributes || {});
     });
     const flags = [value, batch, product, value.lot && more['lot.' + value.lot]];
     for (let u = value.s === 'consumed' ? 0 : value.u; u; u = more['unit.' + u]?.in) flags.push(more['unit.' + u]);
     const whole = flags.every((f, i) => f || i === 3 && !value.lot), marked = name => flags.some(f => f?.f?.includes(name));
-    const may = marked('recalled') ? ['RECALLED'] : value.f?.includes('stolen') ? ['STOLEN'] : MOVES[value.s] || [...MOVES.released, 'SOLD'];
+    const may = marked('recalled') ? ['RECALLED'] : value.f?.includes('stolen') ? ['STOLEN'] : MOVES[value.s] || [];
+    Object.assign(proved, {brand: brand?.name, status: ['RECALLED', 'STOLEN'].includes(may[0]) ? may[0].toLowerCase() : value.s});
     if (!whole || answer.state === 'RETIRED') mark('shown', 1);
-    else await hold('shown', () => may.includes(answer.state) && may.includes(ask.state) && (!answer.sale || answer.sale.region === value.r));
+    else await hold('shown', () => may.includes(answer.state) && may.includes(ask.state) && answer.owner?.key === value.k);
     return more;
   }
 
@@ -307,7 +310,8 @@ export async function verify(answer, ask) {
     await hold('journey', () => [...must].every(at => shown.includes(at)));
     for (const step of answer.journey) {
       const e = all.find(one => one.at === step.entry);
-      await known('entries', step.entry < size, () => e.t === step.act && (e.body.place?.region || '') === step.region);
+      await known('entries', step.entry < size, () => e.t === step.act && (e.body.place?.region || '') === step.region
+        && step.region.startsWith(step.country || ''));
     }
     const opened = {};
     for (const o of proof.openings || []) opened[await opening(o.salt, o.value)] = o.value;
@@ -316,14 +320,19 @@ export async function verify(answer, ask) {
       return known('places', there, () => fits(there));
     };
     for (const step of answer.journey.filter(s => s.city)) await place(step.entry, there => there.city === step.city);
-    const sold = own.filter(e => e.t === 'sell').pop();
+    // without a shop's sale the buyer's place stands right before the claim
+    const claim = own.find(e => e.t === 'claim'), sold = own.filter(e => value.r ? e.t === 'sell' : e.at + 1 === claim?.at).pop();
+    if (answer.sale) await hold('shown', () => answer.sale.region === (value.r || sold.body.place.region));
+    const last = own.filter(e => e.body.item).pop();
+    if (last?.t === 'recover-notice') await hold('shown', () => answer.owner.recovery.key === last.body.k);
+    proved.steps = all.filter(e => must.has(e.at)).map(({t, body: {place}}) => ({...opened[place?.open], act: t, region: place?.region}));
     if (answer.sale && sold) await place(sold.at, ({day, city = ''}) => day === answer.sale.date && city === answer.sale.city);
     facts.entries = own.length;
   }
 
   function done() {
-    const order = ['code', 'brand', 'state', 'absent', 'journey', 'entries', 'places', 'sheet', 'shown', 'block', 'signed', 'genesis'];
-    return {steps: order.filter(id => result[id]).map(id => ({id, result: result[id]})), facts};
+    const order = ['code', 'brand', 'state', 'age', 'absent', 'journey', 'entries', 'places', 'sheet', 'shown', 'block', 'signed', 'genesis'];
+    return {steps: order.filter(id => result[id]).map(id => ({id, result: result[id]})), facts, proved};
   }
 }
 
@@ -333,13 +342,17 @@ export function held(path) {
   return {gtin: gtin ? gtin.padStart(14, '0') : '', code: decodeURIComponent(code || '')};
 }
 
-if (globalThis.process?.argv?.[3] && /verifier\.m?js$/.test(process.argv[1])) {
+if (/verifier\.m?js$/.test(globalThis.process?.argv?.[1])) {
   const [, , from, pinned] = process.argv;
+  if (!pinned) {
+    console.error('node jitrace-verifier.mjs <address of the code, or a kept file> <genesis hash>');
+    process.exit(2);
+  }
   let kept;
   if (/^https?:/.test(from)) {
     const url = new URL(from), ask = async path => (await fetch(new URL(path, url))).json();
     kept = {...held(url.pathname), answer: await ask(url.pathname + '?format=json'), ...await ask('/chain/genesis'),
-      succession: await ask('/chain/succession')};
+      succession: await ask('/chain/succession'), now: Date.now()};
   } else kept = JSON.parse(await (await import('node:fs/promises')).readFile(from, 'utf8'));
   const {answer, code} = kept, {steps, facts} = await verify(answer, {...kept, state: answer.state, pinned});
   for (const step of steps) console.log(step.result.padEnd(5) + step.id);

@@ -184,6 +184,37 @@ class ProofIT {
     }
 
     @Test
+    void yesterdaysAnswerIsNotTakenForTheLatest() {
+        Said said = check(item("MATCH"), page -> {}, "const now = Date.now; Date.now = () => now() + 86400000;");
+        assertThat(said.all()).isEqualTo("none");
+        assertThat(said.steps()).containsEntry("age", "none").containsEntry("state", "ok");
+        assertThat(said.words()).containsPattern("block is 144\\d minutes old");
+    }
+
+    @Test
+    void changedWordsOfThePageAreNoticedAndTheProvedOnesWritten() {
+        Map.of(
+                        "(id=\"headline\"[^>]*>)[^<]*", "$1In stock. Never sold.",
+                        "If offered as new, do not buy", "You can buy it as new",
+                        "(class=\"brand\"[^>]*>)[^<]*", "$1Another brand",
+                        ", 20\\d\\d", ", 2011")
+                .forEach((words, other) -> {
+                    Said said = check(
+                            item("SOLD"),
+                            page -> page.route(item("SOLD"), route -> {
+                                var response = route.fetch();
+                                route.fulfill(new Route.FulfillOptions()
+                                        .setResponse(response)
+                                        .setBody(response.text().replaceAll(words, other)));
+                            }),
+                            "");
+                    assertThat(said.steps()).as(other).containsEntry("words", "no");
+                    assertThat(said.words())
+                            .contains("The proof does not match.", "The item is recorded as sold.", "Germany (DE-HH)");
+                });
+    }
+
+    @Test
     void aProofWithAPartMissingIsNoConfirmation() {
         Said said = check(
                 item("MATCH"),

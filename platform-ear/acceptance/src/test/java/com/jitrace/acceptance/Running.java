@@ -55,7 +55,7 @@ public final class Running {
      */
     public static Platform start(Path home, Map<String, String> settings) {
         Map<String, String> ofData = new HashMap<>(settings);
-        ofData.keySet().removeAll(List.of("JITRACE_HEAP_MB", "JITRACE_JVM_OPTIONS"));
+        ofData.keySet().removeAll(List.of("JITRACE_HEAP_MB", "JITRACE_JVM_OPTIONS", "JITRACE_PROXIES"));
         if (!ofData.equals(DEMO)
                 || Files.exists(home.resolve("db"))
                 || !environment("JITRACE_DB_URL").isEmpty()) {

@@ -77,7 +77,9 @@ class EveryPageIT {
             try (Desk desk = Desk.stranger(site, browser, "/console/signin.xhtml")) {
                 walk(site, "visitor", desk.page(), things.addressesOfVisitors());
                 desk.page().evaluate("document.body.append(document.createElement('button'))");
-                assertThat(Desk.violations(desk.page())).as("a planted fault").anyMatch(one -> one.startsWith("button-name"));
+                assertThat(Desk.violations(desk.page()))
+                        .as("a planted fault")
+                        .anyMatch(one -> one.startsWith("button-name"));
             }
         }
         Files.writeString(SHOTS.resolve("every-page.html"), sheet);

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.stream.Collectors;
 
 /** The product's texts in one language, from one file for each area and language in {@code texts/}. A key is in one area only. */
 public final class Texts {
@@ -17,6 +18,7 @@ public final class Texts {
             "delivery",
             "goods",
             "insight",
+            "owner",
             "paper",
             "parts",
             "people",
@@ -64,6 +66,13 @@ public final class Texts {
     public String say(String key, Object... values) {
         String text = texts.get(key);
         return text == null ? key : new MessageFormat(text, language.locale()).format(values);
+    }
+
+    /** The texts whose keys begin like this, with their placeholders, for scripts that fill them in. */
+    public Map<String, String> startingWith(String prefix) {
+        return texts.entrySet().stream()
+                .filter(text -> text.getKey().startsWith(prefix))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** A number with the language's separators: 98,884. */

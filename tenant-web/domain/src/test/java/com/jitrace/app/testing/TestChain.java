@@ -16,14 +16,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A chain with one validator and one operator in memory; it creates blocks only on request. */
-final class TestChain {
+public final class TestChain {
     /** The operator's name on the chain. */
     static final String OPERATOR = "op1";
 
     /** Every block must have a different time. */
     private static final Duration BETWEEN_BLOCKS = Duration.ofMillis(100);
 
-    static final SecretKey OPERATOR_KEY = key(1);
+    public static final SecretKey OPERATOR_KEY = key(1);
     private final ManualClock clock;
     private final SteppedNode node;
 

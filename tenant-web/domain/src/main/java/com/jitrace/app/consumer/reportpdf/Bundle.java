@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param bytes JSON in UTF-8
  * @param checkpoint to which the proof leads; empty when the verdict has no proof
  */
-record Bundle(byte[] bytes, Optional<Checkpoint> checkpoint) {
+public record Bundle(byte[] bytes, Optional<Checkpoint> checkpoint) {
     /** File name of the attachment in a report PDF. */
-    static final String NAME = "proof.json";
+    public static final String NAME = "proof.json";
 
     /** Each report stores it, and an epoch document may hold a whole block. Without it signatures read as "not checked". */
     private static final int SUCCESSION_BYTES_MAX = 256 << 10;
@@ -28,9 +28,9 @@ record Bundle(byte[] bytes, Optional<Checkpoint> checkpoint) {
      * @param size number of entries in the log
      * @param root base64
      */
-    record Checkpoint(String origin, String size, String root) {}
+    public record Checkpoint(String origin, String size, String root) {}
 
-    Bundle {
+    public Bundle {
         bytes = bytes.clone();
     }
 
@@ -44,7 +44,7 @@ record Bundle(byte[] bytes, Optional<Checkpoint> checkpoint) {
     }
 
     /** Genesis and succession are canonical JSON. */
-    static byte[] of(String gtin, byte[] genesis, byte[] succession, JsonObject answer) {
+    public static byte[] of(String gtin, byte[] genesis, byte[] succession, JsonObject answer) {
         return JsonFactory.object()
                 .add("code", answer.getString("code"))
                 .add("gtin", gtin)

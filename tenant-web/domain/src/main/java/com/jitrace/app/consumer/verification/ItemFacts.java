@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Owner;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +33,14 @@ record ItemFacts(
         Verdict.Record record) {
     String status() {
         return state.status();
+    }
+
+    Optional<Owner> owner() {
+        return Owner.of(journey.stream().map(Verdict.Step::event).toList());
+    }
+
+    boolean isStolen() {
+        return owner().filter(Owner::stolen).isPresent();
     }
 
     /** Whether one of the shown parts is in this condition. */

@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
+import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -129,8 +130,16 @@ public class ItemFactsReader {
         if (!status.equals(ItemState.SOLD)) {
             return Optional.empty();
         }
+        List<ItemEvent> events = journey.stream().map(Verdict.Step::event).toList();
+        Optional<Long> purchase = Owner.purchase(events).map(ItemEvent::leafIndex);
+        // a sale before such a claim was taken back
+        boolean byBuyer = events.stream()
+                .anyMatch(event ->
+                        event.act().equals("claim") && !event.prior().status().equals(ItemState.SOLD));
         return journey.stream()
-                .filter(step -> step.event().act().equals("sell"))
+                .filter(step -> byBuyer
+                        ? purchase.equals(Optional.of(step.event().leafIndex()))
+                        : step.event().act().equals("sell"))
                 .reduce((first, last) -> last)
                 .map(step -> {
                     String day = content(session, step.event().opening(), "day");

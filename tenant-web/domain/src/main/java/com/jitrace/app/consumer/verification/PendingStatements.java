@@ -2,7 +2,9 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Recalling;
 import com.jitrace.chain.entry.Scope;
@@ -32,6 +34,8 @@ record PendingStatements(String ref, int index, String productId, String lot, Se
                     || packing.contents().units().stream().anyMatch(units::contains);
         } else if (statement instanceof Recalling recalling) {
             return isIn(recalling.scope());
+        } else if (statement instanceof Ownership ownership) {
+            return ownership.item().equals(new ItemName(ref, index));
         }
         return false;
     }

@@ -78,6 +78,7 @@ public final class Samples {
     private static Reason status(State state) {
         return switch (state) {
             case RECALLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.recalled", "");
+            case STOLEN -> new Reason(Question.STATUS, Answer.DIFFERS, "status.stolen", "");
             case RETIRED -> new Reason(Question.STATUS, Answer.NOT_CHECKED, "status.retired", "");
             case CANCELLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.cancelled", "");
             case NOT_RELEASED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.issued", "");

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
@@ -196,6 +197,15 @@ public record Verdict(
         public boolean isStale() {
             return blockTime > 0 && checkedAt - blockTime >= STALE_MILLIS;
         }
+    }
+
+    /** The events of the journey. */
+    public List<ItemEvent> events() {
+        return journey.stream().map(Step::event).toList();
+    }
+
+    public Optional<Owner> owner() {
+        return Owner.of(events());
     }
 
     /** Whether one of the reasons has this detail. */

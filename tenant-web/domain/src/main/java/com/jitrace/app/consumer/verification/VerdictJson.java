@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.json.JsonArrayBuilder;
@@ -63,8 +64,24 @@ public final class VerdictJson {
                                 .add("subject", recall.subject())
                                 .add("reason", recall.reason())
                                 .add("remedy", recall.remedy())));
+        verdict.owner().ifPresent(owner -> json.add("owner", owner(owner)));
         proof.ifPresent(p -> json.add("proof", ProofJson.of(p)));
         return json.build();
+    }
+
+    /** What the public record says of an owner. */
+    public static JsonObjectBuilder owner(Owner owner) {
+        JsonObjectBuilder json = JsonFactory.object()
+                .add("key", owner.key())
+                .add("entry", owner.since().entry())
+                .add("since", owner.since().blockTime())
+                .add("certificate", owner.certificate())
+                .add("stolen", owner.stolen());
+        owner.recovery()
+                .ifPresent(recovery -> json.add(
+                        "recovery",
+                        JsonFactory.object().add("key", recovery.key()).add("from", recovery.from())));
+        return json;
     }
 
     /** Documents and videos with their public addresses. */

@@ -30,6 +30,8 @@ record VerdictRules(State state, List<Reason> reasons) {
     private static State state(ItemFacts facts, List<Reason> reasons) {
         if (facts.recall().isPresent()) {
             return State.RECALLED;
+        } else if (facts.isStolen()) {
+            return State.STOLEN;
         } else if (facts.retired()) {
             return State.RETIRED;
         } else if (facts.status().equals(ItemState.CANCELLED) || facts.status().equals(ItemState.DESTROYED)) {
@@ -53,6 +55,9 @@ record VerdictRules(State state, List<Reason> reasons) {
     private static Reason status(ItemFacts facts) {
         if (facts.recall().isPresent()) {
             return new Reason(Question.STATUS, Answer.DIFFERS, "status.recalled", "");
+        }
+        if (facts.isStolen()) {
+            return new Reason(Question.STATUS, Answer.DIFFERS, "status.stolen", "");
         }
         if (facts.retired()) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, "status.retired", "");
@@ -87,6 +92,9 @@ record VerdictRules(State state, List<Reason> reasons) {
     /** The place fits where the item was last recorded or sold and, before a sale, wherever a seller is authorised. */
     private static Reason place(ItemFacts facts, Optional<String> region) {
         String last = facts.lastRegion();
+        if (facts.owner().isPresent()) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.owned", "");
+        }
         if (region.isEmpty()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.not-asked", "");
         }

@@ -55,6 +55,11 @@ public class Verifying {
         return counted(answer(gtin, typed, region, false), region, visit).verdict();
     }
 
+    /** The verdict without a place, and without counting a check. */
+    public Verdict verify(String code) {
+        return answer(Optional.empty(), code, Optional.empty(), false).verdict();
+    }
+
     /** The same with the input for a proof, which is read in the transaction of the verdict. */
     public ProvableVerdict checkToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
         return counted(answer(gtin, typed, region, true), region, visit);

@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** The texts of a verdict in one language, for pages and JSON. */
 public record Wording(Verdict verdict, Texts text) {
@@ -43,9 +45,12 @@ public record Wording(Verdict verdict, Texts text) {
         return text.say("verdict." + verdict.state() + ".label");
     }
 
-    /** Notes about uncertified acts and, if it matters, the age of the record. */
+    /** Notes about an announced recovery, uncertified acts and, if it matters, the age of the record. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
+        verdict.owner()
+                .flatMap(Owner::recovery)
+                .ifPresent(recovery -> notes.add(text.say("note.recovery", day(recovery.from()))));
         verdict.record().waiting().forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
         if (verdict.record().still()) {
             notes.add(text.say("note.still"));
@@ -79,6 +84,7 @@ public record Wording(Verdict verdict, Texts text) {
 
     private boolean isJustSold() {
         return verdict.state() == State.SOLD
+                && verdict.owner().isEmpty()
                 && verdict.sale()
                         .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
                         .isPresent();
@@ -86,7 +92,7 @@ public record Wording(Verdict verdict, Texts text) {
 
     private String variant() {
         return switch (verdict.state()) {
-            case SOLD -> cityOfSale().isEmpty() ? "SOLD.nocity" : "SOLD";
+            case SOLD -> verdict.sale().isEmpty() ? "SOLD.owned" : cityOfSale().isEmpty() ? "SOLD.nocity" : "SOLD";
             case REPEATED -> verdict.standing().regions() < 2 ? "REPEATED.oneplace" : "REPEATED";
             case OPEN -> open();
             default -> verdict.state().name();
@@ -167,6 +173,24 @@ public record Wording(Verdict verdict, Texts text) {
         return part.condition() == ShownPart.Condition.IN_ORDER
                 ? ""
                 : text.say("inside." + part.condition(), verdict.brand());
+    }
+
+    /** What happened at a step of the journey. */
+    public String act(Verdict.Step step) {
+        return text.say(
+                isPurchase(step) ? "act.purchase" : "act." + step.event().act());
+    }
+
+    /** Who stated a step. The brand only carries what an owner signs or says. */
+    public String author(Verdict.Step step) {
+        if (Owner.ACTS.contains(step.event().act()) || isPurchase(step)) {
+            return text.say("journey.owner");
+        }
+        return step.byBrand() ? verdict.brand() : text.say("journey.partner");
+    }
+
+    private boolean isPurchase(Verdict.Step step) {
+        return Owner.purchase(verdict.events()).equals(Optional.of(step.event()));
     }
 
     /** A question's answer as a sentence. */

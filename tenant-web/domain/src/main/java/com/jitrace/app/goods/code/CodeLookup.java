@@ -7,6 +7,8 @@ import com.jitrace.app.sync.projection.BatchOwners;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,6 +128,15 @@ public class CodeLookup {
         return java.util.stream.IntStream.rangeClosed(first, Math.min(last, batch.count() - 1))
                 .mapToObj(derived::code)
                 .toList();
+    }
+
+    /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
+    public boolean isHiddenCode(Session session, IssuedItem item, String typed) {
+        String hidden = derive(session, item.brand(), session.find(CodeBatch.class, item.ref()))
+                .inner(item.code());
+        return MessageDigest.isEqual(
+                hidden.getBytes(StandardCharsets.UTF_8),
+                CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */

@@ -63,6 +63,16 @@ public class Partners {
                         .toList());
     }
 
+    /** All to whom an organisation can ship: its own partners, and those that its brands let it see. */
+    public List<Addressee> addressees(OrganisationId self) {
+        return organisations.parties(self).stream()
+                .map(Party::tenant)
+                .flatMap(brand -> brand.equals(self)
+                        ? all(self).stream().map(partner -> new Addressee(partner.partyId(), partner.name()))
+                        : addressees(self, brand).stream())
+                .toList();
+    }
+
     /** The parties that a partner can see as addressees. */
     public Set<String> seen(Session session, String partyId) {
         return session

@@ -63,8 +63,28 @@ public class Outbox {
         if (!user.isInBackground()) {
             entrance.mustBeOpen();
         }
-        OutboxRow row = new OutboxRow(
-                partyId, subject, StatementText.write(List.copyOf(statements)), by.accountId(), clock.millis());
+        return store(
+                session,
+                organisation,
+                new OutboxRow(
+                        partyId,
+                        subject,
+                        StatementText.write(List.copyOf(statements)),
+                        by.accountId(),
+                        clock.millis()));
+    }
+
+    /** The same for statements of an item's owner, who has no account: the party only carries them. */
+    public long carry(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
+        entrance.mustBeOpen();
+        return store(
+                session,
+                organisation,
+                new OutboxRow(partyId, "ownership", StatementText.write(statements), "", clock.millis()));
+    }
+
+    private long store(Session session, OrganisationId organisation, OutboxRow row) {
+
         session.persist(row);
         databases.afterCommit(() -> changed.add(organisation));
         return row.id();

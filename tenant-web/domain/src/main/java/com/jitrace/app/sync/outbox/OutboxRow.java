@@ -94,7 +94,7 @@ public class OutboxRow {
         return createdAt;
     }
 
-    /** Account of the user or API client that took the decision. */
+    /** Account of the user or API client that took the decision; "" for an owner's statement. */
     String createdBy() {
         return createdBy;
     }

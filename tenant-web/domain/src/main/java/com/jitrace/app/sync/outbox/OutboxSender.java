@@ -227,10 +227,12 @@ public class OutboxSender {
     private void refuse(OrganisationId organisation, OutboxRow row, Refusal refusal) {
         change(organisation, row, (session, stored) -> {
             stored.refused(refusal, clock.millis());
-            notices.tell(
-                    session,
-                    stored.createdBy(),
-                    new NewNotification("refused", stored.subject(), "/console/home.xhtml"));
+            if (!stored.createdBy().isEmpty()) {
+                notices.tell(
+                        session,
+                        stored.createdBy(),
+                        new NewNotification("refused", stored.subject(), "/console/home.xhtml"));
+            }
         });
     }
 

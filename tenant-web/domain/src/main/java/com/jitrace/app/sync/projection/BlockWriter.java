@@ -18,6 +18,7 @@ import com.jitrace.chain.entry.Licence;
 import com.jitrace.chain.entry.Lift;
 import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Party;
 import com.jitrace.chain.entry.Product;
@@ -97,6 +98,8 @@ final class BlockWriter {
             new PackingWriter(journal, session).write(packing);
         } else if (statement instanceof Building building) {
             new BuildingWriter(model, session, slice, journal).write(building);
+        } else if (statement instanceof Ownership ownership) {
+            new OwnershipWriter(journal).write(ownership);
         } else if (statement instanceof Stock stock) {
             new StockWriter(session, slice, journal).write(stock);
         } else if (statement instanceof Recalling && slice.brands().contains(line.author())) {

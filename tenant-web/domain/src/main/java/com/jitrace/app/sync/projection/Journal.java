@@ -25,8 +25,13 @@ final class Journal {
      *
      * @param to the addressee, or ""
      * @param packing the unit named by a packing entry, or ""
+     * @param ownerKey the key named by an entry about ownership, or ""
      */
-    record Step(String act, String to, String packing, Details details) {
+    record Step(String act, String to, String packing, String ownerKey, Details details) {
+        Step(String act, String to, String packing, Details details) {
+            this(act, to, packing, "", details);
+        }
+
         static Step of(String act, Details details) {
             return new Step(act, "", "", details);
         }
@@ -114,6 +119,7 @@ final class Journal {
         ItemEvent.Id id = new ItemEvent.Id(line.leaf(), part++);
         return new ItemEvent(id, ref, run.first(), run.last(), step.act(), line.author(), step.to())
                 .of(line.entry(), step.packing(), via)
+                .naming(step.ownerKey())
                 .found(run.state())
                 .at(circumstances, line.height(), line.time());
     }

@@ -35,6 +35,7 @@ public class ItemEvent {
     private String entry;
     private String packedIn;
     private String viaUnit;
+    private String ownerKey = "";
     private String priorStatus;
     private String priorCustodian;
     private String priorAddressee;
@@ -91,6 +92,16 @@ public class ItemEvent {
         priorRegion = prior.region();
         priorUnit = prior.unit();
         priorLot = prior.lot();
+    }
+
+    /** Sets the key that an entry about ownership names. */
+    public ItemEvent naming(String key) {
+        ownerKey = key;
+        return this;
+    }
+
+    String ownerKey() {
+        return ownerKey;
     }
 
     public ItemState prior() {

@@ -260,7 +260,7 @@ public final class ItemPage {
                             "origin.place",
                             Regions.withCity(step.city(), step.event().region(), text.language()));
                     add(facts, "origin.lot", verdict.standing().lot());
-                    facts.add(new Fact(text.say("origin.by"), who(step)));
+                    facts.add(new Fact(text.say("origin.by"), wording.author(step)));
                 });
         return facts;
     }
@@ -284,10 +284,10 @@ public final class ItemPage {
         for (int i = 0; i < steps.size(); i++) {
             Verdict.Step step = steps.get(i);
             stops.add(new Stop(
-                    text.say("act." + step.event().act()),
+                    wording.act(step),
                     wording.day(step.event().blockTime()),
                     Regions.withCity(step.city(), step.event().region(), text.language()),
-                    who(step),
+                    wording.author(step),
                     isOneSided(steps, i) ? text.say("journey.one-sided") : ""));
         }
         return stops;
@@ -316,13 +316,13 @@ public final class ItemPage {
                         .noneMatch(later -> later.event().act().equals("receive"));
     }
 
-    private String who(Verdict.Step step) {
-        return step.byBrand() ? verdict.brand() : text.say("journey.partner");
-    }
-
     /** Whether the consumer's place can change this answer. */
     public boolean isPlaceAsked() {
-        return PLACE_MATTERS.contains(verdict.state());
+        return PLACE_MATTERS.contains(verdict.state()) && verdict.owner().isEmpty();
+    }
+
+    public OwnerLinks owning() {
+        return new OwnerLinks(verdict, wording);
     }
 
     public ReaderPlaceForm place() {

@@ -124,7 +124,7 @@ public class ItemServlet extends HttpServlet {
                 Optional.ofNullable(request.getHeader("Accept-Language")));
     }
 
-    private static boolean wantsJson(HttpServletRequest request) {
+    static boolean wantsJson(HttpServletRequest request) {
         String accept = header(request, "Accept");
         return "json".equals(request.getParameter("format"))
                 || (accept.contains("application/json") && !accept.contains("text/html"));

@@ -8,12 +8,8 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.ClientAddress;
-import com.jitrace.app.web.security.CodeGuessLimiter;
-import com.jitrace.app.web.security.Problem;
-import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -25,8 +21,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +31,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ItemsResource {
     /** Stands for "no GTIN" in the address, for codes whose page is /c/…. */
-    private static final String NO_GTIN = "0".repeat(14);
-
-    private static final String WORK = "X-JiTrace-Work";
-    private static final int TOO_MANY = 429;
+    static final String NO_GTIN = "0".repeat(14);
 
     private static final String REGION = "[A-Z]{2}-[A-Z0-9]{1,3}";
 
@@ -51,10 +42,7 @@ public class ItemsResource {
     private Proving proving;
 
     @Inject
-    private CodeGuessLimiter guesses;
-
-    @Inject
-    private CurrentUser user;
+    private GuessPrices guesses;
 
     @Inject
     private HttpServletRequest http;
@@ -96,34 +84,6 @@ public class ItemsResource {
         return regions.get(0);
     }
 
-    /**
-     * Limits requests for unknown codes: ten in ten minutes are free; afterwards the header {@value #WORK} must have a solution of the challenge in
-     * the refusal's header.
-     */
-    private void payForAGuess(String code) {
-        String from = ClientAddress.of(http);
-        CodeGuessLimiter.Price price = guesses.ask(
-                from, code, Optional.ofNullable(http.getHeader(WORK)).orElse(""));
-        if (price == CodeGuessLimiter.Price.FREE) {
-            return;
-        }
-        Response refused = RestProblems.response(new Problem(
-                TOO_MANY,
-                "GUESSES",
-                "Too many unknown codes",
-                price == CodeGuessLimiter.Price.NONE
-                        ? "Wait ten minutes."
-                        : "Find a counter so that SHA-256(challenge \".\" counter) begins with "
-                                + CodeGuessLimiter.WORK_BITS + " zero bits and send challenge.counter in the header "
-                                + WORK + "."));
-        throw new WebApplicationException(
-                price == CodeGuessLimiter.Price.NONE
-                        ? refused
-                        : Response.fromResponse(refused)
-                                .header(WORK, guesses.challenge(from))
-                                .build());
-    }
-
     private JsonObject answer(String gtin, String serial, Optional<String> region, Optional<String> language) {
         if (!gtin.matches("[0-9]{14}")) {
             throw Requests.refuse("GTIN", "A GTIN in this address has 14 digits.");
@@ -137,8 +97,8 @@ public class ItemsResource {
                 region,
                 Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader));
         Verdict verdict = answer.verdict();
-        if (verdict.state() == State.UNKNOWN && user.who().isEmpty()) {
-            payForAGuess(serial);
+        if (verdict.state() == State.UNKNOWN) {
+            guesses.unknownCode(serial);
         }
         return VerdictJson.of(
                 verdict,

@@ -13,6 +13,7 @@ public class AnonymousRateLimits {
     private static final int PROOFS_FREE = 10;
     private static final int REPORTS_FREE = 5;
     private static final int PAPERS_FREE = 20;
+    private static final int SHELVES_FREE = 30;
 
     private final AddressDelay signIns;
     private final AddressDelay applications;
@@ -20,6 +21,7 @@ public class AnonymousRateLimits {
     private final AddressDelay proofs;
     private final AddressDelay reports;
     private final AddressDelay papers;
+    private final AddressDelay shelves;
 
     @Inject
     AnonymousRateLimits(Clock clock) {
@@ -29,6 +31,7 @@ public class AnonymousRateLimits {
         proofs = new AddressDelay(clock, PROOFS_FREE);
         reports = new AddressDelay(clock, REPORTS_FREE);
         papers = new AddressDelay(clock, PAPERS_FREE);
+        shelves = new AddressDelay(clock, SHELVES_FREE);
     }
 
     AddressDelay signIns() {
@@ -55,9 +58,14 @@ public class AnonymousRateLimits {
         return take(reports, address);
     }
 
-    /** Counts a report PDF created for this address; returns the seconds to wait, or 0. */
+    /** Counts a report PDF or certificate created for this address; returns the seconds to wait, or 0. */
     public long drawPaper(String address) {
         return take(papers, address);
+    }
+
+    /** Counts a new shelf of an owner at this address; returns the seconds to wait, or 0. */
+    public long makeShelf(String address) {
+        return take(shelves, address);
     }
 
     private static long take(AddressDelay delay, String address) {

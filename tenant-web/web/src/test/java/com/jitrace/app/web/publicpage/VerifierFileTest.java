@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
@@ -32,6 +33,7 @@ class VerifierFileTest {
         assertThat(Files.readString(NOTICES))
                 .contains(hash("noble-ed25519.js"))
                 .contains(hash("noble-sha2.js"))
+                .contains(hash("uqr.js"))
                 .contains(hash("zxing-reader.js"))
                 .contains(hash("zxing-reader.wasm"));
     }
@@ -49,13 +51,13 @@ class VerifierFileTest {
     void itsStepsAreThoseThatHaveWords() throws IOException {
         Matcher order = Pattern.compile("const order = \\[(.*?)\\];").matcher(Files.readString(VERIFIER));
         assertThat(order.find()).isTrue();
-        assertThat(order.group(1).replace("'", "").split(", ")).containsExactlyElementsOf(ProofWordsServlet.STEPS);
-        var words = ProofWordsServlet.words(Texts.in(Language.CHINESE));
-        for (String step : ProofWordsServlet.STEPS) {
+
+        var words = ScriptWordsServlet.words(Texts.in(Language.CHINESE));
+        for (String step : order.group(1).replace("'", "").split(", ")) {
             assertThat(words).as(step).containsKey("check." + step + ".ok");
         }
         assertThat(words).containsKeys("check.pictures.ok", "check.pictures.no", "check.pictures.none");
-        for (String found : ProofWordsServlet.FILES) {
+        for (String found : List.of("same", "unproven", "changed", "failed")) {
             assertThat(words).as(found).containsKey("check.file." + found);
         }
         assertThat(words).containsKeys("check.all.ok", "check.all.no", "check.all.none", "check.all.failed", "mark.no");

@@ -2,15 +2,12 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
+import com.jitrace.app.testing.ManualClock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
 class AddressDelayTest {
-    private final Hands clock = new Hands();
+    private final ManualClock clock = new ManualClock();
     private final AddressDelay delay = new AddressDelay(clock, 3);
 
     @Test
@@ -26,7 +23,7 @@ class AddressDelayTest {
             delay.tried("198.51.100.7");
         }
         assertThat(delay.waitSeconds("198.51.100.7")).isEqualTo(60);
-        clock.now = clock.now.plus(Duration.ofSeconds(60));
+        clock.move(Duration.ofSeconds(60));
         assertThat(delay.waitSeconds("198.51.100.7")).isZero();
     }
 
@@ -40,24 +37,5 @@ class AddressDelayTest {
         assertThat(delay.waitSeconds("198.51.101.7")).isZero();
         assertThat(delay.waitSeconds("2001:db8:1:2:ffff::1")).isPositive();
         assertThat(delay.waitSeconds("2001:db8:1:3::1")).isZero();
-    }
-
-    private static final class Hands extends Clock {
-        private Instant now = Instant.EPOCH;
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
-        }
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
     }
 }

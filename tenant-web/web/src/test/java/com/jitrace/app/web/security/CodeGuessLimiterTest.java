@@ -2,11 +2,8 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
+import com.jitrace.app.testing.ManualClock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +12,8 @@ class CodeGuessLimiterTest {
     private static final String NEIGHBOUR = "192.0.2.200";
     private static final String ELSEWHERE = "198.51.100.1";
 
-    private final Hands hands = new Hands();
-    private final CodeGuessLimiter guesses = new CodeGuessLimiter(hands, new Random(1));
+    private final ManualClock clock = new ManualClock();
+    private final CodeGuessLimiter guesses = new CodeGuessLimiter(clock, new Random(1));
 
     @Test
     void tenGuessesAreFreeThenEachCostsWorkAndAfterTwoHundredThereIsNoAnswer() {
@@ -28,7 +25,7 @@ class CodeGuessLimiterTest {
         assertThat(guesses.price(ELSEWHERE)).isEqualTo(CodeGuessLimiter.Price.FREE);
         guess(190);
         assertThat(guesses.price(HERE)).isEqualTo(CodeGuessLimiter.Price.NONE);
-        hands.turn(Duration.ofMinutes(10));
+        clock.move(Duration.ofMinutes(10));
         assertThat(guesses.price(HERE)).isEqualTo(CodeGuessLimiter.Price.FREE);
     }
 
@@ -51,7 +48,7 @@ class CodeGuessLimiterTest {
         assertThat(guesses.take(HERE, solution)).isTrue();
         assertThat(guesses.take(HERE, solution)).as("a second time").isFalse();
         String second = solve(guesses.challenge(NEIGHBOUR));
-        hands.turn(Duration.ofMinutes(20));
+        clock.move(Duration.ofMinutes(20));
         assertThat(guesses.take(HERE, second)).as("too old").isFalse();
     }
 
@@ -80,30 +77,6 @@ class CodeGuessLimiterTest {
             if (CodeGuessLimiter.isWork(challenge + "." + counter)) {
                 return challenge + "." + counter;
             }
-        }
-    }
-
-    /** A clock that the test moves. */
-    private static final class Hands extends Clock {
-        private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-
-        void turn(Duration forward) {
-            now = now.plus(forward);
-        }
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
         }
     }
 }

@@ -11,10 +11,7 @@ import com.jitrace.app.goods.capture.ReleasingCodes;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.capture.Sscc;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.web.console.insight.GoodsList;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.HomePage;
@@ -44,9 +41,6 @@ public class GoodsPage {
 
     @Inject
     private PackingItems packing;
-
-    @Inject
-    private Organisations organisations;
 
     @Inject
     private MovementOutcome outcome;
@@ -128,22 +122,9 @@ public class GoodsPage {
     /** The addressees to which this organisation can ship, by name. */
     public List<Partners.Addressee> addressees() {
         if (addressees == null) {
-            addressees = readAddressees();
+            addressees = partners.addressees(user.required().organisation());
         }
         return addressees;
-    }
-
-    private List<Partners.Addressee> readAddressees() {
-        SignedIn who = user.required();
-        return home.isBrand()
-                ? partners.all(who.organisation()).stream()
-                        .map(partner -> new Partners.Addressee(partner.partyId(), partner.name()))
-                        .toList()
-                : organisations.parties(who.organisation()).stream()
-                        .map(Party::tenant)
-                        .filter(brand -> !brand.equals(who.organisation()))
-                        .flatMap(brand -> partners.addressees(who.organisation(), brand).stream())
-                        .toList();
     }
 
     /** The row of a new order may have more items than one record takes. */

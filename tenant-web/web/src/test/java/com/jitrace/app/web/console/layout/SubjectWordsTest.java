@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 class SubjectWordsTest {
     @Test
     void everySubmissionIsCalledBySomethingThatAPersonReads() {
-        // owners sign claims themselves, so no organisation submits one
+        // a claim is carried as "ownership"
         Stream<String> acts =
                 Arrays.stream(Act.values()).filter(act -> act != Act.CLAIM).map(Act::written);
         Stream<String> proposals =
                 Arrays.stream(Proposal.Kind.values()).map(kind -> kind.name().toLowerCase(Locale.ROOT));
-        Stream<String> others = Stream.of("product", "issue", "revoke", "recall", "lift", "evidence");
+        Stream<String> others = Stream.of("product", "issue", "revoke", "recall", "lift", "evidence", "ownership");
         assertThat(Stream.of(acts, proposals, others).flatMap(all -> all)).allSatisfy(subject -> {
             for (Language language : Language.values()) {
                 assertThat(Texts.in(language).has("subject." + subject))

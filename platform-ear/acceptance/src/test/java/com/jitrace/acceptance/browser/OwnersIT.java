@@ -1,0 +1,381 @@
+package com.jitrace.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.rules.Shown;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** People with phones own items, show them, hand them on, lose their keys and get them back; a shop sells without a network. */
+@Tag("show-owners")
+class OwnersIT {
+    private static final int WIPES = Shown.size("owners.wipes", 200, 2);
+    private static final int FIRST_LOAD_BYTES_MAX = 60 << 10;
+    private static final Deque<SealedLabel> LABELS = new ArrayDeque<>();
+
+    private static DemoSite site;
+    private static Playwright playwright;
+    private static Browser browser;
+    private static OrganisationClient brand;
+    private static OrganisationClient visitor;
+    private static OwnedRecord onRecord;
+
+    private record SealedLabel(String code, String link, String hidden) {}
+
+    @BeforeAll
+    static void start() throws IOException {
+        Files.createDirectories(Phone.FILES);
+        site = DemoSite.open("owners", Map.of("JITRACE_PROXIES", "127.0.0.1"));
+        playwright = Playwright.create();
+        browser = ChromiumFinder.launch(playwright);
+        brand = new OrganisationClient(site, site.apiKey("brand-admin"));
+        visitor = new OrganisationClient(site, "");
+        onRecord = new OwnedRecord(site, browser, brand);
+        String product = Makers.row(
+                        brand.get("/api/v1/products"), "gtin", site.item("OPEN").replaceFirst(".*/01/(\\d+)/.*", "$1"))
+                .get("id")
+                .getAsString();
+        int count = WIPES + 30;
+        String batch = brand.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + count + "}")
+                .get("batch")
+                .getAsString();
+        brand.settle();
+        brand.post("/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":0,\"last\":" + (count - 1) + "}");
+        SecondBrand.codes(brand, new OrganisationClient(site, site.apiKey("brand-admin-2")), batch)
+                .forEach(row -> LABELS.add(new SealedLabel(row[2], row[3], row[4])));
+    }
+
+    @AfterAll
+    static void stop() {
+        System.out.println("owners: " + Phone.VIEWS + " views checked with axe");
+        playwright.close();
+        site.close();
+    }
+
+    static List<String> languages() {
+        return Phone.ALL ? List.of("en", "zh-CN") : List.of("zh-CN");
+    }
+
+    private static String claim(Phone phone, SealedLabel label, String way) {
+        String sheet = phone.open("/m/#claim/" + label.code())
+                .enterPurchase(label.hidden())
+                .keepKey(way);
+        phone.sees("yours");
+        return sheet;
+    }
+
+    @Test
+    void twoPhonesScanClaimAndHandOver() throws IOException {
+        SealedLabel label = LABELS.remove();
+        try (Browser filming = ChromiumFinder.launch(
+                        playwright,
+                        FakeCamera.seeing(
+                                site.started().home().resolve("label.y4m"),
+                                List.of(FakeCamera.Symbol.qr(label.link()))));
+                Phone first = new Phone(site, filming, "en").withoutLooking();
+                Phone second = new Phone(site, browser, "en").withoutLooking()) {
+            long begun = System.nanoTime();
+            first.open("/m/").tap("scan.camera", "claim").sees("claim.scratch").picture("film-1");
+            first.enterPurchase(label.hidden()).sees("keep.text").picture("film-2");
+            first.keepKey("passkey");
+            String number = first.tap("yours.see").read("certificate");
+            first.picture("film-3");
+            String certificate = "{\"sha256\":\"" + sha256(first.certificate("json")) + "\"}";
+            String link = first.tap("share")
+                            .type("for", "listing 48213")
+                            .tap("share.make")
+                            .read("address")
+                            .replaceFirst(".*/own/", "/own/")
+                    + "?format=json";
+            assertThat(visitor.get(link).toString()).contains("listing 48213").doesNotContain(label.code());
+            first.tap("tab-items", "item", "give", "give.make")
+                    .sees("give.scan")
+                    .picture("film-4");
+            second.open("/m/")
+                    .choose("scan.photo", first.photo())
+                    .tap("take.ready")
+                    .keepKey("none");
+            assertThat(first.read("pair")).isEqualTo(second.read("pair"));
+            first.picture("film-5");
+            long tapped = System.nanoTime();
+            first.tap("give.hand-over").sees("given");
+            assertThat(visitor.call("GET", link, "text/html", "").statusCode()).isEqualTo(410);
+            assertThat(visitor.post("/api/v1/certificates/checks", certificate)
+                            .get("holds")
+                            .getAsBoolean())
+                    .isFalse();
+            long ended = System.nanoTime();
+            second.sees("yours").picture("film-6");
+            assertThat(second.tap("yours.see").read("certificate")).isNotEqualTo(number);
+            System.out.printf(
+                    "owners: scan to the next owner's certificate %.1f s; the first one's certificate and link ended after %.1f s%n",
+                    (System.nanoTime() - begun) / 1e9, (ended - tapped) / 1e9);
+            assertThat(second.open("/c/" + label.code()).page().getByTestId("yours"))
+                    .isVisible();
+            assertThat(first.open("/c/" + label.code()).page().getByTestId("yours"))
+                    .isHidden();
+            assertThat(second.page().context().cookies()).isEmpty();
+        }
+        onRecord.isEverywhere(label.code(), "SOLD");
+    }
+
+    private static String sha256(Path file) throws IOException {
+        return Hash.over(Files.readAllBytes(file)).hex();
+    }
+
+    @ParameterizedTest
+    @MethodSource("languages")
+    void anOwnerShowsTheItemAndReportsItStolen(String language) throws IOException {
+        SealedLabel label = LABELS.remove();
+        try (Phone owner = new Phone(site, browser, language);
+                Phone reader = new Phone(site, browser, language)) {
+            owner.open("/m/").type("code", label.hidden()).tap("scan.check").sees("refused.HIDDEN_SCANNED");
+            owner.type("code", label.code())
+                    .tap("scan.check", "claim")
+                    .type("inner", LABELS.element().hidden())
+                    .tap("claim.go")
+                    .sees("refused.HIDDEN_CODE");
+            claim(owner, label, "sheet");
+            owner.tap("yours.see", "more").sees("certificate").certificate("jwt");
+            Path pdf = owner.certificate("pdf");
+            assertThat(OwnedRecord.pdfsig(pdf))
+                    .contains("Signature is Valid", "Total document signed", "ETSI.CAdES.detached");
+            byte[] bytes = Files.readAllBytes(pdf);
+            bytes[11] ^= 1; // in the comment of the second line, so that the file stays readable
+            Path changed = Files.write(Phone.FILES.resolve("changed.pdf"), bytes);
+            assertThat(OwnedRecord.pdfsig(changed)).contains("Digest Mismatch");
+            reader.open("/m/#check")
+                    .choose("check.choose", pdf)
+                    .sees("check.holds")
+                    .choose("check.choose", changed)
+                    .sees("check.unknown");
+
+            String link = owner.tap("share")
+                    .type("for", "<b>listing</b> 7")
+                    .tap("share.make")
+                    .read("address");
+            assertThat(reader.open(link).look("own").read("for")).isEqualTo("<b>listing</b> 7");
+            String digits = reader.read("digits");
+            owner.type("digits", digits).tap("share.answer").sees("share.answered");
+            assertThat(reader.tap("look-again").page().getByTestId("live")).containsText(digits);
+
+            owner.tap("tab-items")
+                    .sees("state.fine")
+                    .tap("item", "stolen")
+                    .sees("stolen.text")
+                    .tap("stolen.go")
+                    .sees("found");
+            assertThat(reader.open(link).look("own-stolen").page().locator(".verdict.red"))
+                    .isVisible();
+            reader.open("/c/" + label.code()).look("verdict-stolen");
+            onRecord.isEverywhere(label.code(), "STOLEN");
+            owner.tap("found").sees("state.fine").tap("more", "erase").sees("erase.done");
+            assertThat(reader.open(link).look("own-ended").page().locator(".verdict.grey"))
+                    .isVisible();
+            assertThat(owner.open("/c/" + label.code()).page().getByTestId("yours"))
+                    .isVisible();
+            owner.look("verdict-yours");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("languages")
+    void aCollectionIsSoldAndOneItemComesBackAsAPresent(String language) {
+        SealedLabel one = LABELS.remove();
+        SealedLabel other = LABELS.remove();
+        brand.post("/api/v1/sales", "{\"codes\":[\"" + other.code() + "\"],\"region\":\"DE-BE\"}");
+        brand.settle();
+        try (Phone seller = new Phone(site, browser, language);
+                Phone buyer = new Phone(site, browser, language)) {
+            claim(seller, one, "none");
+            seller.open("/m/#claim/" + other.code())
+                    .type("inner", other.hidden())
+                    .tap("claim.go")
+                    .sees("claim.price")
+                    .tap("next", "yours.see", "give");
+            String cancelled = seller.sees("give.last-word")
+                    .tap("give.make")
+                    .sees("give.scan")
+                    .read("address");
+            seller.tap("give.cancel", "items-" + one.code(), "give.make");
+            buyer.open(cancelled).sees("refused.OFFER_ENDED");
+            buyer.open(seller.read("address"))
+                    .sees("take.head")
+                    .tap("take.ready")
+                    .keepKey("none");
+            buyer.sees("take.stay");
+            seller.sees("give.money").tap("give.hand-over").sees("given");
+            buyer.sees("yours")
+                    .open("/m/#give/" + one.code())
+                    .tap("how-present", "give.make")
+                    .sees("give.card");
+            seller.open(buyer.read("address")).tap("take.ready").sees("yours");
+            buyer.tap("tab-items").sees("state.gone").sees("state.fine");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("languages")
+    void anOwnerStopsAStrangersRecoveryAndChangesTheKey(String language) {
+        SealedLabel label = LABELS.remove();
+        try (Phone owner = new Phone(site, browser, language);
+                Phone stranger = new Phone(site, browser, language);
+                Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+            String seen = claim(owner, label, "sheet");
+            stranger.open("/c/" + label.code())
+                    .look("verdict-owned")
+                    .tap("mine")
+                    .sees("item.not-mine")
+                    .tap("recover")
+                    .sees("recover.go")
+                    .type("inner", label.hidden())
+                    .type("words", "Receipt 17")
+                    .tap("recover.go")
+                    .keepKey("passkey");
+            stranger.sees("recover.ASKED");
+            desk.follow("lost keys").inBoth("recoveries").click("announce").isTold("Announced");
+            brand.settle();
+            assertThat(visitor.call("GET", "/c/" + label.code(), "text/html", "")
+                            .body())
+                    .contains("A new key is announced");
+            onRecord.isEverywhere(label.code(), "SOLD");
+            stranger.open("/m/#item/" + label.code()).sees("recover.from");
+            owner.tap("tab-items")
+                    .sees("state.contested")
+                    .tap("item")
+                    .sees("veto.ask")
+                    .tap("veto")
+                    .sees("state.fine");
+            stranger.open("/m/#item/" + label.code()).sees("recover.STOPPED");
+
+            owner.tap("tab-key", "forget", "renew")
+                    .sees("key.sheet")
+                    .tap("renew.go")
+                    .putSheetAway();
+            owner.sees("renew.done").tap("tab-key", "key.add-passkey").sees("key.passkey");
+            owner.wipe()
+                    .tap("restore")
+                    .sees("restore.neither")
+                    .tap("restore.passkey")
+                    .sees("state.fine");
+            stranger.open("/m/#restore").type("secret", seen).tap("restore.go").sees("refused.OTHER_KEY");
+            stranger.wipe()
+                    .tap("restore")
+                    .type("secret", seen)
+                    .tap("restore.go")
+                    .sees("items.none")
+                    .open("/m/#item/" + label.code())
+                    .tap("item.try")
+                    .sees("refused.NOT_YOURS");
+        }
+    }
+
+    /** Each seed chooses how the key is kept and how the sheet is typed; the owner is back when the server takes a signature. */
+    @Test
+    void ownersComeBackAfterTheBrowserForgotEverything() {
+        for (int seed = 0; seed < WIPES; seed++) {
+            try (Phone phone = new Phone(site, browser, "en").withoutLooking()) {
+                String sheet = claim(phone, LABELS.remove(), seed % 2 == 0 ? "sheet" : "passkey");
+                phone.wipe().tap("restore");
+                if (sheet.isEmpty()) {
+                    phone.tap("restore.passkey");
+                } else {
+                    List<String> spellings = List.of(
+                            sheet,
+                            sheet.toLowerCase(Locale.ROOT),
+                            sheet.replace(' ', '-').replace('0', 'O').replace('1', 'l'));
+                    phone.type("secret", spellings.get(new Random(seed).nextInt(spellings.size())))
+                            .tap("restore.go");
+                }
+                assertThat(phone.sees("state.fine").tap("item").certificate("jwt"))
+                        .as("seed " + seed)
+                        .isNotEmptyFile();
+            }
+        }
+        System.out.println("owners: " + WIPES + " wiped browsers, each owner back by sheet or passkey");
+    }
+
+    @ParameterizedTest
+    @MethodSource("languages")
+    void salesWithoutANetworkAreRecordedOnceEach(String language) {
+        List<String> codes =
+                Stream.generate(LABELS::remove).limit(5).map(SealedLabel::code).toList();
+        try (Phone shop = new Phone(site, browser, language)) {
+            Page page = shop.open("/m/#work").sees("work.who").page();
+            shop.open("/console/")
+                    .type("name", site.user("brand-user"))
+                    .type("password", site.password("brand-user"))
+                    .tap("sign-in");
+            assertThat(page.getByTestId("who")).isAttached();
+            shop.open("/m/#work")
+                    .type("city", "Hamburg")
+                    .tap("place.find")
+                    .sees("field.place")
+                    .tap("next")
+                    .sees("work.sales");
+            page.evaluate("navigator.serviceWorker.ready.then(() => true)");
+            page.context().setOffline(true);
+            shop.tap("work.sales");
+            for (String code : codes) {
+                assertThat(shop.type("code", code).tap("work.add").page().locator("main"))
+                        .containsText(code);
+            }
+            shop.sees("work.scanned")
+                    .tap("work.record")
+                    .sees("work.kept")
+                    .page()
+                    .reload();
+            assertThat(shop.sees("work.offline").page().locator("[data-state=kept]"))
+                    .hasCount(5);
+            // the server gets the first sale, and its answer is lost
+            page.evaluate(
+                    "() => { const send = fetch; let lost; window.fetch = async (...asked) => { const answer = await send(...asked);"
+                            + " if (asked[0].endsWith('sales') && !lost) throw lost = Error(); return answer; }; }");
+            page.context().setOffline(false);
+            assertThat(page.locator("[data-state=recorded]")).hasCount(5);
+            shop.tap("work.shipments")
+                    .sees("field.to")
+                    .type("code", codes.getFirst())
+                    .tap("work.add")
+                    .sees("work.scanned")
+                    .tap("work.record")
+                    .sees("work.refused");
+        }
+        codes.forEach(code -> assertThat(visitor.get("/c/" + code + "?format=json")
+                        .getAsJsonObject()
+                        .get("journey")
+                        .toString())
+                .containsOnlyOnce("\"sell\""));
+    }
+
+    @Test
+    void theFirstLoadIsSmall() {
+        try (Phone phone = new Phone(site, browser, "zh-CN")) {
+            Number bytes = (Number) phone.open("/m/")
+                    .sees("scan.point")
+                    .page()
+                    .evaluate("performance.getEntries().reduce((sum, entry) => sum + (entry.encodedBodySize || 0), 0)");
+            System.out.println("owners: first load " + bytes + " bytes as sent");
+            assertThat(bytes.intValue()).isBetween(FIRST_LOAD_BYTES_MAX / 4, FIRST_LOAD_BYTES_MAX);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package com.jitrace.app.consumer.certificate;
+
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.pdf.PdfSigner;
+import com.jitrace.chain.signing.SecretKey;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
+
+/** The keys with which a brand signs certificates. Both come from its key on the chain, so a backup needs nothing more. */
+@ApplicationScoped
+public class BrandSigners {
+    private static final byte[] PDF_USE = "jitrace/v1/pdf".getBytes(StandardCharsets.US_ASCII);
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Keyring keyring;
+
+    @Inject
+    BrandSigners(Databases databases, Organisations organisations, Keyring keyring) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.keyring = keyring;
+    }
+
+    CredentialIssuer forCredentials(OrganisationId brand) {
+        return new CredentialIssuer(name(brand), SecretKey.ofSeed(seed(brand)));
+    }
+
+    PdfSigner forPdfs(OrganisationId brand) {
+        HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
+        hkdf.init(new HKDFParameters(seed(brand), new byte[0], PDF_USE));
+        byte[] derived = new byte[SecretKey.SEED_BYTES];
+        hkdf.generateBytes(derived, 0, derived.length);
+        return new PdfSigner(name(brand), derived);
+    }
+
+    private String name(OrganisationId brand) {
+        return organisations.find(brand).orElseThrow().name();
+    }
+
+    private byte[] seed(OrganisationId brand) {
+        String party = organisations.findParty(brand, brand).orElseThrow().id();
+        return databases.of(brand, session -> keyring.seed(session, brand, session.find(PartyKey.class, party)));
+    }
+}

@@ -1,0 +1,109 @@
+package com.jitrace.app.consumer.certificate;
+
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.ownership.OwnableItems;
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnerRequest;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives an owner a certificate, and remembers the file's hash, so that a later check needs no upload and reads no stranger's PDF. */
+@ApplicationScoped
+public class CertifyingOwners {
+    private static final long WAIT_MILLIS_MAX = 10_000;
+    private static final Slots SLOTS = new Slots("certificates", 1, WAIT_MILLIS_MAX);
+
+    /** The forms that an owner can ask for, with their media types. */
+    public static final Map<String, String> FORMS =
+            Map.of("pdf", "application/pdf", "json", "application/vc", "jwt", "application/vc+jwt");
+
+    /** @param holds whether the owner for whom it was made still has the item */
+    public record KnownCertificate(OwnableItem item, boolean holds) {}
+
+    private final Databases databases;
+    private final OwnableItems items;
+    private final BrandSigners signers;
+    private final CertificatePdf pdfs;
+    private final StatusLists lists;
+
+    @Inject
+    CertifyingOwners(
+            Databases databases, OwnableItems items, BrandSigners signers, CertificatePdf pdfs, StatusLists lists) {
+        this.databases = databases;
+        this.items = items;
+        this.signers = signers;
+        this.pdfs = pdfs;
+        this.lists = lists;
+    }
+
+    /** @param request its subject is one of the {@link #FORMS} */
+    public OwnerAnswer<byte[]> certify(OwnableItem item, OwnerRequest request, Language language) {
+        return item.askedBy("certificate", request, OwnerRequest.VALID_MAX)
+                .then(owner -> write(item, owner, request.subject(), language)
+                        .then(file -> databases.control(session -> {
+                            Sql.of(
+                                            "REPLACE INTO owner_certificate (sha256, item, since_entry) VALUES (?, ?, ?)",
+                                            Hash.over(file).hex(),
+                                            item.id(),
+                                            owner.since().entry())
+                                    .execute(session);
+                            return OwnerAnswer.of(file);
+                        })));
+    }
+
+    private OwnerAnswer<byte[]> write(OwnableItem item, Owner owner, String form, Language language) {
+        OrganisationId brand = item.issued().brand();
+        if (!FORMS.containsKey(form)) {
+            return OwnerRefusal.WORDS.answer();
+        } else if (form.equals("pdf")) {
+            return SLOTS.work(() -> pdfs.draw(item, owner, Texts.in(language))
+                    .then(pdf -> OwnerAnswer.of(signers.forPdfs(brand).sign(pdf, Instant.ofEpochMilli(item.now())))));
+        }
+        CredentialIssuer issuer = signers.forCredentials(brand);
+        CanonicalJson credential = issuer.credential("OwnershipCredential", subject(item, owner), item.now())
+                .with("credentialStatus", lists.entries(owner));
+        return OwnerAnswer.of(form.equals("jwt") ? issuer.asJwt(credential) : issuer.withProof(credential));
+    }
+
+    private static CanonicalJson subject(OwnableItem item, Owner owner) {
+        return CanonicalJson.EMPTY
+                .with("id", CredentialIssuer.did(Base64.getDecoder().decode(owner.key())))
+                .with("certificate", owner.certificate())
+                .with("chain", item.chain())
+                .with("item", item.id())
+                .with("entry", owner.since().entry())
+                .with("gtin", item.issued().gtin().value())
+                .with("code", item.verdict().code())
+                .withText("product", item.verdict().product().map(ProductData::name))
+                .with("state", item.verdict().state().name())
+                .with("heldSince", CredentialIssuer.time(owner.since().blockTime()));
+    }
+
+    /** Empty unless a file with this SHA-256 was given out here. */
+    public Optional<KnownCertificate> check(String sha256) {
+        return databases
+                .control(session -> Sql.of(
+                                "SELECT item, since_entry FROM owner_certificate WHERE sha256 = ?", Sql.ascii(sha256))
+                        .list(session, row -> Map.entry(ItemName.parse(row.getString(1)), row.getString(2))))
+                .stream()
+                .findFirst()
+                .flatMap(row -> items.find(row.getKey())
+                        .map(item -> new KnownCertificate(item, item.isOwnedSince(row.getValue()))));
+    }
+}

@@ -1,0 +1,113 @@
+package com.jitrace.app.consumer.certificate;
+
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Says which credentials have ended or rest (W3C Bitstring Status List 1.0). A credential's bit is the place in the log of the entry that made its
+ * owner, so the lists follow from the read model and nothing is stored for them.
+ */
+@ApplicationScoped
+public class StatusLists {
+    /** The smallest list that the standard allows. */
+    static final int BITS = 131_072;
+
+    private static final List<String> MAKE_AN_OWNER = List.of("claim", "transfer", "recover");
+    private static final String SAME_ITEM = " FROM rm_event n WHERE n.ref = e.ref AND n.first_index = e.first_index";
+    private static final Map<String, Sql> SET_IF = Map.of(
+            "revocation",
+                    Sql.of(
+                            "EXISTS (SELECT 1" + SAME_ITEM + " AND n.act IN (?) AND n.leaf_index > e.leaf_index)",
+                            MAKE_AN_OWNER),
+            "suspension",
+                    Sql.of("'stolen' = (SELECT n.act" + SAME_ITEM
+                            + " AND n.act IN ('stolen', 'found') ORDER BY n.leaf_index DESC LIMIT 1)"));
+
+    private final Databases databases;
+    private final BatchOwners batches;
+    private final BrandSigners signers;
+    private final BaseUrl base;
+    private final Clock clock;
+
+    @Inject
+    StatusLists(Databases databases, BatchOwners batches, BrandSigners signers, BaseUrl base, Clock clock) {
+        this.databases = databases;
+        this.batches = batches;
+        this.signers = signers;
+        this.base = base;
+        this.clock = clock;
+    }
+
+    /** The value of a credential's {@code credentialStatus}. */
+    Json entries(Owner owner) {
+        long leaf = owner.since().leafIndex();
+        return new Json.Array(SET_IF.keySet().stream()
+                .sorted()
+                .<Json>map(purpose -> CanonicalJson.EMPTY
+                        .with("type", "BitstringStatusListEntry")
+                        .with("statusPurpose", purpose)
+                        .with("statusListIndex", String.valueOf(leaf % BITS))
+                        .with("statusListCredential", address(owner.since().ref(), purpose, leaf / BITS)))
+                .toList());
+    }
+
+    /** A signed list; empty for an unknown batch or purpose. */
+    public Optional<byte[]> list(String ref, String purpose, int number) {
+        Sql isSet = SET_IF.get(purpose);
+        if (isSet == null || number < 0 || !ref.matches("[0-9A-Z]{5}")) {
+            return Optional.empty();
+        }
+        long first = (long) number * BITS;
+        Sql set = Sql.of(
+                "SELECT e.leaf_index - ? FROM rm_event e WHERE e.ref = ? AND e.act IN (?)"
+                        + " AND e.leaf_index BETWEEN ? AND ? AND ?",
+                first,
+                ref,
+                MAKE_AN_OWNER,
+                first,
+                first + BITS - 1,
+                isSet);
+        return batches.owner(ref).map(brand -> {
+            CanonicalJson subject = CanonicalJson.EMPTY
+                    .with("type", "BitstringStatusList")
+                    .with("statusPurpose", purpose)
+                    .with(
+                            "encodedList",
+                            encoded(databases.of(brand, session -> set.list(session, row -> row.getInt(1)))));
+            CredentialIssuer issuer = signers.forCredentials(brand);
+            return issuer.withProof(issuer.credential("BitstringStatusListCredential", subject, clock.millis())
+                    .with("id", address(ref, purpose, number)));
+        });
+    }
+
+    private String address(String ref, String purpose, long number) {
+        return base + "/api/v1/certificates/status/" + ref + "/" + purpose + "/" + number;
+    }
+
+    private static String encoded(List<Integer> set) {
+        byte[] bits = new byte[BITS / Byte.SIZE];
+        set.forEach(index -> bits[index / Byte.SIZE] |= (byte) (0x80 >> (index % Byte.SIZE)));
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(bits);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return "u" + CredentialIssuer.base64url(packed.toByteArray());
+    }
+}

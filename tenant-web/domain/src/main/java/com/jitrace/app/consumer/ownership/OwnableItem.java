@@ -1,0 +1,84 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.signing.PublicKey;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.regex.Pattern;
+
+/**
+ * An issued item as the record shows it now.
+ *
+ * @param chain id of the chain, which each signature names
+ * @param brandParty the party that carries the owner's statements
+ */
+public record OwnableItem(Verdict verdict, IssuedItem issued, String chain, String brandParty) {
+    private static final Pattern SIGNATURE = Pattern.compile("[A-Za-z0-9+/]{85}[AQgw]==");
+
+    public ItemName name() {
+        return new ItemName(issued.ref(), issued.index());
+    }
+
+    /** The name as it stands in tables and signed texts. */
+    public String id() {
+        return name().toString();
+    }
+
+    public long now() {
+        return verdict.record().checkedAt();
+    }
+
+    public long sequence() {
+        return Owner.sequence(verdict.events());
+    }
+
+    public boolean isStolen() {
+        return verdict.owner().filter(Owner::stolen).isPresent();
+    }
+
+    /** Whether the owner whom this entry made still has the item. */
+    public boolean isOwnedSince(String entry) {
+        return verdict.owner()
+                .filter(owner -> owner.since().entry().equals(entry))
+                .isPresent();
+    }
+
+    OwnerAnswer<Owner> owner() {
+        return verdict.owner().map(OwnerAnswer::of).orElseGet(OwnerRefusal.NO_OWNER::answer);
+    }
+
+    /** The owner, if the request is the owner's, is for this act, and ends within the given time. */
+    public OwnerAnswer<Owner> askedBy(String act, OwnerRequest request, Duration validMax) {
+        if (request.notAfter() < now() || request.notAfter() > now() + validMax.toMillis()) {
+            return OwnerRefusal.TIME.answer();
+        }
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(request.subject())) {
+            return OwnerRefusal.WORDS.answer();
+        }
+        return owner().then(owner -> signedByOwner(
+                request.signed(act, chain, name(), owner.since().entry()).getBytes(StandardCharsets.UTF_8),
+                request.sig()));
+    }
+
+    OwnerAnswer<Owner> signedByOwner(byte[] message, String sig) {
+        return owner().then(owner ->
+                isSigned(owner.key(), message, sig) ? OwnerAnswer.of(owner) : OwnerRefusal.SIGNATURE.answer());
+    }
+
+    static boolean isKey(String key) {
+        return PublicKey.ofBase64(key).filter(read -> read.base64().equals(key)).isPresent();
+    }
+
+    /** The validators check again; checking here keeps what they would refuse out of the brand's outbox. */
+    static boolean isSigned(String key, byte[] message, String sig) {
+        return isKey(key)
+                && SIGNATURE.matcher(sig).matches()
+                && PublicKey.ofBase64(key)
+                        .orElseThrow()
+                        .verifies(message, Base64.getDecoder().decode(sig));
+    }
+}

@@ -1,0 +1,44 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import jakarta.json.JsonObjectBuilder;
+
+/** Writes what an owner's phone needs to show an item and to sign for it. All of it is public for a reader of the code. */
+public final class OwnableItemJson {
+    private OwnableItemJson() {}
+
+    /** Without the code, for readers of a proof link. */
+    public static JsonObjectBuilder of(OwnableItem item, Language language) {
+        Verdict verdict = item.verdict();
+        Wording wording = new Wording(verdict, Texts.in(language));
+        JsonObjectBuilder json = JsonFactory.object()
+                .add("chain", item.chain())
+                .add("item", item.id())
+                .add("sequence", item.sequence())
+                .add("now", item.now())
+                .add("state", verdict.state().name())
+                .add("headline", wording.recorded())
+                .add("advice", wording.advice())
+                .add("notes", JsonFactory.array(wording.notes()))
+                .add("brand", verdict.brand())
+                .add("sold", verdict.standing().status().equals(ItemState.SOLD));
+        verdict.product().ifPresent(sheet -> {
+            json.add("product", sheet.words(language.tag()).name())
+                    .add("signs", JsonFactory.array(sheet.words(language.tag()).signs()));
+            sheet.pictures().stream()
+                    .findFirst()
+                    .ifPresent(hash ->
+                            json.add("picture", "/media/" + item.issued().ref() + "/" + hash + ".jpg"));
+        });
+        Purchase.firstDay(item).ifPresent(day -> json.add("firstDay", day.toString()));
+        verdict.owner().ifPresent(owner -> json.add("owner", VerdictJson.owner(owner)));
+        ClaimingItems.obstacle(verdict).ifPresent(why -> json.add("notClaimable", why.name()));
+        return json;
+    }
+}

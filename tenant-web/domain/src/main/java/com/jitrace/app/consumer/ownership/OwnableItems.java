@@ -1,0 +1,51 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Finds the item of an owner's request. The brand follows from the code, as for a verdict. */
+@ApplicationScoped
+public class OwnableItems {
+    private final Verifying verifying;
+    private final Proving proving;
+    private final Organisations organisations;
+    private final CodeLookup codes;
+
+    @Inject
+    OwnableItems(Verifying verifying, Proving proving, Organisations organisations, CodeLookup codes) {
+        this.verifying = verifying;
+        this.proving = proving;
+        this.organisations = organisations;
+        this.codes = codes;
+    }
+
+    /** Empty if no brand issued the code; throws if the record is out of reach. */
+    public Optional<OwnableItem> find(String code) {
+        Verdict verdict = verifying.verify(code);
+        if (verdict.state() == State.UNAVAILABLE) {
+            throw new IllegalStateException("the record is out of reach; the log has the reason");
+        }
+        return verdict.item()
+                .map(item -> new OwnableItem(
+                        verdict,
+                        item,
+                        proving.chainId(),
+                        organisations
+                                .findParty(item.brand(), item.brand())
+                                .orElseThrow()
+                                .id()));
+    }
+
+    public Optional<OwnableItem> find(ItemName name) {
+        return codes.locate(name.batch(), name.index())
+                .flatMap(item -> find(item.code().value()));
+    }
+}

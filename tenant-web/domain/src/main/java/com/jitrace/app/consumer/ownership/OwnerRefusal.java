@@ -1,0 +1,29 @@
+package com.jitrace.app.consumer.ownership;
+
+/** Why an owner's request changed nothing. The text {@code m.refused.<name>} says what to do. */
+public enum OwnerRefusal {
+    UNKNOWN_CODE,
+    NOT_FOR_SALE,
+    BRAND_RETIRED,
+    HIDDEN_CODE,
+    ALREADY_OWNED,
+    NO_OWNER,
+    SIGNATURE,
+    PLACE,
+    DAY,
+    WORDS,
+    TIME,
+    STOLEN,
+    NOTHING_TO_DO,
+    ACT_WAITING,
+    TOO_OFTEN,
+    OFFER_ENDED,
+    OFFER_TAKEN,
+    PRESENT_OPEN,
+    RECOVERY_RUNNING,
+    RECOVERY_NOT_DUE;
+
+    public <T> OwnerAnswer<T> answer() {
+        return new OwnerAnswer.Refused<>(this);
+    }
+}

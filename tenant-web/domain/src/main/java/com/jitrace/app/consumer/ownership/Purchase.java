@@ -1,0 +1,42 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Regions;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/**
+ * Where and when a buyer says the item was bought.
+ *
+ * @param region ISO 3166-2
+ * @param city a known city of that region, or ""; no free text, because each reader of the code sees it
+ */
+public record Purchase(String region, String city, LocalDate day) {
+    Optional<OwnerRefusal> fault(OwnableItem item) {
+        if (!Regions.known(region)
+                || !(city.isEmpty()
+                        || Cities.named(city).stream()
+                                .anyMatch(known -> known.region().equals(region)
+                                        && known.name().equals(city)))) {
+            return Optional.of(OwnerRefusal.PLACE);
+        }
+
+        return firstDay(item).filter(day::isBefore).isPresent()
+                        || day.isAfter(day(item.now()).plusDays(1))
+                ? Optional.of(OwnerRefusal.DAY)
+                : Optional.empty();
+    }
+
+    /** A day before the release, as the last one is a day after today: the buyer's day is not that of UTC. */
+    static Optional<LocalDate> firstDay(OwnableItem item) {
+        return item.verdict().events().stream()
+                .findFirst()
+                .map(event -> day(event.happenedAt()).minusDays(1));
+    }
+
+    private static LocalDate day(long millis) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC);
+    }
+}

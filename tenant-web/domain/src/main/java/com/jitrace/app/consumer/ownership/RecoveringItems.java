@@ -1,0 +1,109 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.chain.entry.Recovery;
+import com.jitrace.chain.merkle.Tag;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/** The side of a recovery that belongs to the person who lost the key: ask the brand, follow the case, finish it. */
+@ApplicationScoped
+public class RecoveringItems {
+    static final int WORDS_CHARACTERS_MAX = 1_000;
+    /** Cases of one item that the brand has not decided. */
+    static final int OPEN_MAX = 3;
+
+    private final OwnerRelay relay;
+    private final ClaimingItems claiming;
+    private final RandomGenerator chance;
+
+    @Inject
+    RecoveringItems(OwnerRelay relay, ClaimingItems claiming, RandomGenerator chance) {
+        this.relay = relay;
+        this.claiming = claiming;
+        this.chance = chance;
+    }
+
+    /** Opens a case; one for the same key that was declined or stopped begins again. */
+    public OwnerAnswer<RecoveryCase.Stage> ask(OwnableItem item, String hiddenCode, String key, String words) {
+        if (words.isBlank() || words.length() > WORDS_CHARACTERS_MAX) {
+            return OwnerRefusal.WORDS.answer();
+        } else if (!OwnableItem.isKey(key)) {
+            return OwnerRefusal.SIGNATURE.answer();
+        } else if (item.verdict().state() == State.RETIRED) {
+            return OwnerRefusal.BRAND_RETIRED.answer();
+        }
+        return item.owner()
+                .then(owner -> claiming.checkHiddenCode(item, hiddenCode))
+                .then(known -> relay.alone(item, session -> {
+                    Optional<RecoveryCase.Stage> running = stage(session, item, key)
+                            .filter(stage ->
+                                    stage != RecoveryCase.Stage.DECLINED && stage != RecoveryCase.Stage.STOPPED);
+                    return running.map(OwnerAnswer::of).orElseGet(() -> open(session, item, key, words));
+                }));
+    }
+
+    private OwnerAnswer<RecoveryCase.Stage> open(Session session, OwnableItem item, String key, String words) {
+        if (RecoveryCase.where(session, Sql.of("item = ? AND decision = 'ASKED'", item.id()))
+                        .size()
+                >= OPEN_MAX) {
+            return OwnerRefusal.TOO_OFTEN.answer();
+        }
+        Sql.of(
+                        "REPLACE INTO owner_recovery (id, item, code, new_key, words, asked_at, decision)"
+                                + " VALUES (?, ?, ?, ?, ?, ?, 'ASKED')",
+                        OrganisationId.random(chance).value(),
+                        item.id(),
+                        item.issued().code().value(),
+                        key,
+                        words.strip(),
+                        item.now())
+                .execute(session);
+        return OwnerAnswer.of(RecoveryCase.Stage.ASKED);
+    }
+
+    public OwnerAnswer<RecoveryCase.Stage> follow(OwnableItem item, String key) {
+        return relay.read(item, session -> stage(session, item, key))
+                .map(OwnerAnswer::of)
+                .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+    }
+
+    private static Optional<RecoveryCase.Stage> stage(Session session, OwnableItem item, String key) {
+        return RecoveryCase.where(session, Sql.of("item = ? AND new_key = ?", item.id(), Sql.ascii(key))).stream()
+                .findFirst()
+                .map(one -> one.stage(session, item));
+    }
+
+    /** Takes a case back with its words. Until the brand announces the key, only the person who asked knows it. */
+    public void withdraw(OwnableItem item, String key) {
+        relay.alone(item, session -> {
+            Sql.of(
+                            "DELETE FROM owner_recovery WHERE item = ? AND new_key = ? AND decision = 'ASKED'",
+                            item.id(),
+                            Sql.ascii(key))
+                    .execute(session);
+            return true;
+        });
+    }
+
+    /** Gives the item to the announced key after the waiting time. */
+    public OwnerAnswer<Long> finish(OwnableItem item, String key, String sig) {
+        if (item.verdict()
+                .owner()
+                .flatMap(Owner::recovery)
+                .filter(announced -> announced.key().equals(key) && announced.from() <= item.now())
+                .isEmpty()) {
+            return OwnerRefusal.RECOVERY_NOT_DUE.answer();
+        }
+        return OwnableItem.isSigned(
+                        key, Tag.OWNER.before(Recovery.signed(item.chain(), item.name(), key, item.sequence())), sig)
+                ? relay.alone(item, session -> relay.carry(session, item, new Recovery(item.name(), key, sig)))
+                : OwnerRefusal.SIGNATURE.answer();
+    }
+}

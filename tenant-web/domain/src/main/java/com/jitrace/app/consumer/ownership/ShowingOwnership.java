@@ -1,0 +1,163 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Proof links: an owner shows a stranger that the item is theirs, without giving away its code. */
+@ApplicationScoped
+public class ShowingOwnership {
+    static final Duration OPEN_MAX = Duration.ofDays(31);
+    static final int WORDS_CHARACTERS_MAX = 120;
+    /** Of one item; an ended link counts until its time is over. */
+    static final int LINKS_MAX = 50;
+
+    private static final Duration ANSWER_COUNTS_FOR = Duration.ofMinutes(10);
+    private static final int REF_CHARACTERS = 5;
+    private static final int HASH_CHARACTERS = 20;
+
+    /**
+     * A link that is open.
+     *
+     * @param request its subject says whom the link is for
+     * @param digits of the owner's last live answer, or ""
+     */
+    public record OpenLink(OwnableItem item, OwnerRequest request, String digits, long answeredAt) {
+        /** The seconds since the owner answered with these digits. */
+        public Optional<Long> answeredAgo(String asked) {
+            Duration age = Duration.ofMillis(Math.max(0, item.now() - answeredAt));
+            return digits.equals(asked) && age.compareTo(ANSWER_COUNTS_FOR) <= 0
+                    ? Optional.of(age.toSeconds())
+                    : Optional.empty();
+        }
+    }
+
+    private record LinkRow(ItemName item, String since, OwnerRequest request, String digits, long answeredAt) {}
+
+    private final OwnerRelay relay;
+    private final OwnableItems items;
+    private final BatchOwners batches;
+    private final Databases databases;
+
+    @Inject
+    ShowingOwnership(OwnerRelay relay, OwnableItems items, BatchOwners batches, Databases databases) {
+        this.relay = relay;
+        this.items = items;
+        this.batches = batches;
+        this.databases = databases;
+    }
+
+    /** Opens a link and gives its number. */
+    public OwnerAnswer<String> show(OwnableItem item, OwnerRequest request) {
+        if (request.subject().isBlank() || request.subject().length() > WORDS_CHARACTERS_MAX) {
+            return OwnerRefusal.WORDS.answer();
+        } else if (item.isStolen()) {
+            return OwnerRefusal.STOLEN.answer();
+        }
+        String number = item.issued().ref()
+                + Hash.over(request.sig().getBytes(StandardCharsets.UTF_8))
+                        .hex()
+                        .substring(0, HASH_CHARACTERS);
+        return item.askedBy("show", request, OPEN_MAX)
+                .then(owner -> relay.alone(item, session -> {
+                    Sql.of("DELETE FROM owner_link WHERE not_after < ?", item.now())
+                            .execute(session);
+                    if (Sql.of(
+                                            "SELECT COUNT(*) FROM owner_link WHERE item = ? AND since_entry = ?",
+                                            item.id(),
+                                            owner.since().entry())
+                                    .number(session)
+                            >= LINKS_MAX) {
+                        return OwnerRefusal.TOO_OFTEN.answer();
+                    }
+                    Sql.of(
+                                    "INSERT INTO owner_link (id, item, since_entry, words, not_after, sig) VALUES (?, ?, ?, ?, ?, ?)"
+                                            + " ON DUPLICATE KEY UPDATE id = id",
+                                    number,
+                                    item.id(),
+                                    owner.since().entry(),
+                                    request.subject(),
+                                    request.notAfter(),
+                                    request.sig())
+                            .execute(session);
+                    return OwnerAnswer.of(number);
+                }));
+    }
+
+    /** @param request its subject is the link's number */
+    public OwnerAnswer<Owner> end(OwnableItem item, OwnerRequest request) {
+        return change(
+                item,
+                "end",
+                request,
+                Sql.of(
+                        "UPDATE owner_link SET words = '' WHERE item = ? AND id = ?",
+                        item.id(),
+                        Sql.ascii(request.subject())));
+    }
+
+    /** @param request its subject are the four digits that a reader asked for */
+    public OwnerAnswer<Owner> answer(OwnableItem item, OwnerRequest request) {
+        return request.subject().matches("[0-9]{4}")
+                ? change(
+                        item,
+                        "answer",
+                        request,
+                        Sql.of(
+                                "UPDATE owner_link SET digits = ?, answered_at = ? WHERE item = ?",
+                                request.subject(),
+                                item.now(),
+                                item.id()))
+                : OwnerRefusal.WORDS.answer();
+    }
+
+    private OwnerAnswer<Owner> change(OwnableItem item, String act, OwnerRequest request, Sql change) {
+        return item.askedBy(act, request, OwnerRequest.VALID_MAX)
+                .then(owner -> relay.alone(item, session -> {
+                    change.execute(session);
+                    return OwnerAnswer.of(owner);
+                }));
+    }
+
+    static void endAll(Session session, OwnableItem item) {
+        Sql.of("UPDATE owner_link SET words = '' WHERE item = ?", item.id()).execute(session);
+    }
+
+    /** Empty for a link that ended, whatever the reason, and for one that never existed. */
+    public Optional<OpenLink> find(String number) {
+        return Optional.of(number)
+                .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
+                .flatMap(given -> batches.owner(given.substring(0, REF_CHARACTERS)))
+                .flatMap(brand -> databases.of(brand, session -> row(session, number)))
+                .flatMap(row -> items.find(row.item())
+                        .filter(item -> item.isOwnedSince(row.since())
+                                && item.now() <= row.request().notAfter())
+                        .map(item -> new OpenLink(item, row.request(), row.digits(), row.answeredAt())));
+    }
+
+    private static Optional<LinkRow> row(Session session, String number) {
+        return Sql.of(
+                        "SELECT item, since_entry, words, not_after, sig, digits, answered_at FROM owner_link"
+                                + " WHERE id = ? AND words <> ''",
+                        number)
+                .list(
+                        session,
+                        row -> new LinkRow(
+                                ItemName.parse(row.getString(1)),
+                                row.getString(2),
+                                new OwnerRequest(row.getString(3), row.getLong(4), row.getString(5)),
+                                row.getString(6),
+                                row.getLong(7)))
+                .stream()
+                .findFirst();
+    }
+}

@@ -1,0 +1,78 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.merkle.Hash;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The owner of record of an item, which follows from the item's journey. The item's status in the read model is "sold".
+ *
+ * @param key raw Ed25519 public key, base64
+ * @param since the event that gave the item to this key
+ * @param recovery the new key that the brand has announced
+ */
+public record Owner(String key, ItemEvent since, boolean stolen, Optional<NewOwnerKey> recovery) {
+    /** The acts that an owner signs. */
+    public static final Set<String> ACTS =
+            Set.of("claim", "transfer", "stolen", "found", "withdraw", "veto", "recover");
+
+    /** @param from when it may take the item, milliseconds since 1970, UTC */
+    public record NewOwnerKey(String key, long from) {}
+
+    /** @param journey of one item, oldest event first */
+    public static Optional<Owner> of(List<ItemEvent> journey) {
+        Optional<Owner> owner = Optional.empty();
+        for (ItemEvent event : journey) {
+            owner = event.act().equals("claim")
+                    ? Optional.of(new Owner(event.ownerKey(), event, false, Optional.empty()))
+                    : owner.map(before -> before.after(event));
+        }
+        return owner;
+    }
+
+    /** The number q that the next signature of an owner must contain (docs/spec/entries.md). */
+    public static long sequence(List<ItemEvent> journey) {
+        return journey.stream()
+                .filter(event -> ACTS.contains(event.act()) || event.act().equals("return"))
+                .count();
+    }
+
+    /** The observation with the place that the buyer named; it stands right before the claim of an item whose sale no shop recorded. */
+    public static Optional<ItemEvent> purchase(List<ItemEvent> journey) {
+        return journey.stream()
+                .filter(claim ->
+                        claim.act().equals("claim") && !claim.prior().status().equals(ItemState.SOLD))
+                .flatMap(claim -> journey.stream().filter(event -> event.leafIndex() == claim.leafIndex() - 1))
+                .filter(event ->
+                        event.act().equals("observe") && !event.region().isEmpty())
+                .findFirst();
+    }
+
+    private Owner after(ItemEvent event) {
+        return switch (event.act()) {
+            case "transfer", "recover" -> new Owner(event.ownerKey(), event, stolen, Optional.empty());
+            case "stolen", "found" -> new Owner(key, since, event.act().equals("stolen"), Optional.empty());
+            case "withdraw", "veto" -> new Owner(key, since, stolen, Optional.empty());
+            case "recover-notice" ->
+                new Owner(
+                        key,
+                        since,
+                        stolen,
+                        Optional.of(
+                                new NewOwnerKey(event.ownerKey(), event.blockTime() + Limits.RECOVERY_DELAY_MILLIS)));
+            default -> this;
+        };
+    }
+
+    /** The number of this owner's certificate, like 5A3F-81C0. */
+    public String certificate() {
+        String hex = Hash.over(since.entry().getBytes(StandardCharsets.US_ASCII))
+                .hex()
+                .toUpperCase(Locale.ROOT);
+        return hex.substring(0, 4) + "-" + hex.substring(4, 8);
+    }
+}

@@ -1,0 +1,123 @@
+package com.jitrace.app.consumer.ownership;
+
+import static com.jitrace.app.consumer.ownership.TestOwner.APPLICATION;
+import static com.jitrace.app.consumer.ownership.TestOwner.BAGS;
+import static com.jitrace.app.consumer.ownership.TestOwner.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClaimingItemsTest {
+    private final TestOwner buyer = TestOwner.buyer();
+
+    @Test
+    void aClaimGivesTheSamePublicLineAsAShopsSale() {
+        TestOwner inAShop = TestOwner.buyer();
+        TestChannel.certified(BAGS.asBrand(
+                () -> APPLICATION.the(MovingItems.class).sell(only(inAShop), new PlaceInput("DE-HH", "Hamburg"))));
+        done(inAShop.claim());
+        done(buyer.claim());
+
+        assertThat(buyer.item().verdict().sale())
+                .isPresent()
+                .isEqualTo(inAShop.item().verdict().sale());
+        assertThat(APPLICATION
+                        .the(Verifying.class)
+                        .verifyToProve(Optional.empty(), buyer.code(), Optional.of("US-NY"))
+                        .verdict()
+                        .state())
+                .isEqualTo(State.SOLD);
+        assertThat(BAGS.asBrand(() -> APPLICATION.the(MovingItems.class).sell(only(buyer), TestChannel.LYON)))
+                .isInstanceOf(Recorded.NotRecorded.class);
+    }
+
+    private static Selection only(TestOwner person) {
+        return new Selection.Codes(List.of(person.code()));
+    }
+
+    @Test
+    void aWrongHiddenCodeANameAsCityAndAnUnreleasedItemAreRefused() {
+        assertThat(buyer.claim(HiddenCodes.of(TestOwner.buyer().item().issued()), ""))
+                .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+        assertThat(buyer.claim(HiddenCodes.of(buyer.item().issued()), "call me at home"))
+                .isEqualTo(OwnerRefusal.PLACE.answer());
+        assertThat(new TestOwner(BAGS.code(99), buyer.secret()).claim()).isEqualTo(OwnerRefusal.NOT_FOR_SALE.answer());
+        assertThat(buyer.item().verdict().record().waiting()).isEmpty();
+    }
+
+    @Test
+    void aHundredClaimsAtOnceHaveOneOwner() throws Exception {
+        List<TestOwner> all = Stream.generate(buyer::another).limit(100).toList();
+        try (ExecutorService phones = Executors.newFixedThreadPool(all.size())) {
+            assertThat(phones.invokeAll(all.stream()
+                            .<Callable<OwnerAnswer<Long>>>map(one -> one::claim)
+                            .toList()))
+                    .extracting(Future::get)
+                    .filteredOn(OwnerAnswer.Granted.class::isInstance)
+                    .hasSize(1);
+        }
+        APPLICATION.settle();
+        assertThat(all)
+                .extracting(TestOwner::key)
+                .containsOnlyOnce(buyer.item().verdict().owner().orElseThrow().key());
+        assertThat(buyer.claim()).isEqualTo(OwnerRefusal.ALREADY_OWNED.answer());
+    }
+
+    @Test
+    void theSameClaimAgainIsAnsweredAsBefore() {
+        assertThat(buyer.claim()).isEqualTo(buyer.claim()).isEqualTo(OwnerAnswer.of(1L));
+        APPLICATION.settle();
+        assertThat(done(buyer.claim())).isEqualTo(1);
+        assertThat(buyer.item().verdict().events())
+                .extracting(ItemEvent::act)
+                .containsExactly("release", "observe", "claim");
+    }
+
+    @Test
+    void anItemThatWasTakenBackAndIsOnItsWayShowsTheBuyersPlace() {
+        MovingItems moving = APPLICATION.the(MovingItems.class);
+        TestChannel.certified(BAGS.asBrand(() -> moving.sell(only(buyer), TestChannel.LYON)));
+        TestChannel.certified(BAGS.asBrand(() -> moving.takeBack(only(buyer), Optional.empty())));
+        BAGS.ship(only(buyer));
+        assertThat(done(buyer.claim())).isEqualTo(2);
+        assertThat(buyer.item().verdict().sale().map(Verdict.Sale::region)).contains("DE-HH");
+    }
+
+    @Test
+    void onlyTheOwnerErasesTheCityAndTheRegionStays() {
+        done(buyer.claim());
+        ErasingOwnerWords erasing = APPLICATION.the(ErasingOwnerWords.class);
+        assertThat(erasing.erase(buyer.item(), buyer.another().request("erase", "")))
+                .isEqualTo(OwnerRefusal.SIGNATURE.answer());
+        assertThat(erasing.erase(buyer.item(), buyer.request("cancel", ""))).isEqualTo(OwnerRefusal.SIGNATURE.answer());
+        done(erasing.erase(buyer.item(), buyer.request("erase", "")));
+        assertThat(buyer.item().verdict().sale().orElseThrow())
+                .extracting(Verdict.Sale::city, Verdict.Sale::region)
+                .containsExactly("", "DE-HH");
+    }
+
+    @Test
+    void eachRefusalHasItsSentence() {
+        assertThat(OwnerRefusal.values())
+                .allMatch(reason -> Texts.in(Language.ENGLISH).has("m.refused." + reason));
+    }
+}

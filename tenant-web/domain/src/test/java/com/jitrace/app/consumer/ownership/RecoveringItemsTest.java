@@ -1,0 +1,84 @@
+package com.jitrace.app.consumer.ownership;
+
+import static com.jitrace.app.consumer.ownership.TestOwner.APPLICATION;
+import static com.jitrace.app.consumer.ownership.TestOwner.BAGS;
+import static com.jitrace.app.consumer.ownership.TestOwner.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.Recovery;
+import com.jitrace.chain.merkle.Tag;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RecoveringItemsTest {
+    private final TestOwner lost = TestOwner.withAnItem();
+    private final TestOwner next = lost.another();
+    private final RecoveringItems recovering = APPLICATION.the(RecoveringItems.class);
+    private final DecidingRecoveries deciding = APPLICATION.the(DecidingRecoveries.class);
+
+    private RecoveryCase onFile() {
+        return BAGS.asBrand(deciding::all).stream()
+                .map(DecidingRecoveries.CaseFile::request)
+                .filter(one -> one.key().equals(next.key()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String asked() {
+        done(recovering.ask(next.item(), HiddenCodes.of(next.item().issued()), next.key(), "receipt 17"));
+        return onFile().id();
+    }
+
+    private void announce() {
+        String id = asked();
+        done(BAGS.asBrand(() -> deciding.decide(id, true)));
+    }
+
+    private OwnerAnswer<Long> finish() {
+        OwnableItem item = next.item();
+        return recovering.finish(
+                item,
+                next.key(),
+                next.sign(Tag.OWNER.before(Recovery.signed(item.chain(), item.name(), next.key(), item.sequence()))));
+    }
+
+    @Test
+    void anAnnouncedKeyWarnsReadersAndCountsAfterFourteenDays() {
+        announce();
+        assertThat(onFile().words()).isEmpty();
+        assertThat(new Wording(next.item().verdict(), Texts.in(Language.ENGLISH)).notes())
+                .anyMatch(note -> note.startsWith("A new key is announced"));
+        assertThat(finish()).isEqualTo(OwnerRefusal.RECOVERY_NOT_DUE.answer());
+
+        APPLICATION.clock().move(Duration.ofDays(14));
+        assertThat(done(recovering.follow(next.item(), next.key()))).isEqualTo(RecoveryCase.Stage.DUE);
+        done(finish());
+        assertThat(next.owns()).isTrue();
+    }
+
+    @Test
+    void theOldKeyStopsIt() {
+        announce();
+        done(lost.say(OwnersWord.Kind.VETO));
+        assertThat(done(recovering.follow(next.item(), next.key()))).isEqualTo(RecoveryCase.Stage.STOPPED);
+        assertThat(lost.item().verdict().owner().flatMap(Owner::recovery)).isEmpty();
+    }
+
+    @Test
+    void itNeedsTheHiddenCodeAndTheItemsOwnBrand() {
+        assertThat(recovering.ask(next.item(), "0".repeat(13), next.key(), "mine"))
+                .isEqualTo(OwnerRefusal.HIDDEN_CODE.answer());
+        String id = asked();
+        assertThat(BAGS.shop().as(Role.BRAND_ADMIN, () -> deciding.decide(id, true)))
+                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+        assertThat(done(BAGS.asBrand(() -> deciding.decide(id, false)))).isEqualTo(RecoveryCase.Stage.DECLINED);
+        assertThat(BAGS.asBrand(() -> deciding.decide(id, true))).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+    }
+}

@@ -1,0 +1,150 @@
+package com.jitrace.app.consumer.ownership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.chain.entry.Claim;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.Transfer;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.merkle.Tag;
+import com.jitrace.chain.signing.SecretKey;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A person with a key for one item, who signs as the app does. */
+public record TestOwner(String code, SecretKey secret) {
+    static final TestApplication APPLICATION = TestApplication.running();
+    static final TestChannel BAGS = TestChannel.of("Field bag");
+    static final HandingOn HANDING = APPLICATION.the(HandingOn.class);
+    private static final AtomicInteger ITEMS = new AtomicInteger();
+    private static final AtomicInteger KEYS = new AtomicInteger();
+
+    private static TestOwner of(String code) {
+        return new TestOwner(
+                code,
+                SecretKey.ofSeed(
+                        ByteBuffer.allocate(32).putInt(KEYS.incrementAndGet()).array()));
+    }
+
+    /** Before a released item that no other test uses. */
+    static TestOwner buyer() {
+        return of(BAGS.code(ITEMS.getAndIncrement()));
+    }
+
+    public static TestOwner withAnItem() {
+        TestOwner owner = buyer();
+        done(owner.claim());
+        return owner;
+    }
+
+    /** Another key for the same item. */
+    public TestOwner another() {
+        return of(code);
+    }
+
+    /** The value of a granted request, once all is final. */
+    public static <T> T done(OwnerAnswer<T> answer) {
+        assertThat(answer).isInstanceOf(OwnerAnswer.Granted.class);
+        APPLICATION.settle();
+        return ((OwnerAnswer.Granted<T>) answer).value();
+    }
+
+    public OwnableItem item() {
+        return APPLICATION.the(OwnableItems.class).find(code).orElseThrow();
+    }
+
+    String key() {
+        return secret.publicKey().base64();
+    }
+
+    boolean owns() {
+        return item().verdict().owner().map(Owner::key).equals(Optional.of(key()));
+    }
+
+    String sign(byte[] message) {
+        return Base64.getEncoder().encodeToString(secret.sign(message));
+    }
+
+    OwnerAnswer<Long> claim() {
+        return claim(HiddenCodes.of(item().issued()), "Hamburg");
+    }
+
+    OwnerAnswer<Long> claim(String hiddenCode, String city) {
+        OwnableItem item = item();
+        return APPLICATION
+                .the(ClaimingItems.class)
+                .claim(
+                        item,
+                        hiddenCode,
+                        key(),
+                        sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), key(), item.sequence()))),
+                        Optional.of(new Purchase("DE-HH", city, LocalDate.now(APPLICATION.clock()))));
+    }
+
+    public OwnerAnswer<Long> say(OwnersWord.Kind kind) {
+        OwnableItem item = item();
+        return APPLICATION
+                .the(FlaggingItems.class)
+                .flag(
+                        item,
+                        kind,
+                        sign(Tag.OWNER.before(OwnersWord.signed(item.chain(), kind, item.name(), item.sequence()))));
+    }
+
+    public OwnerRequest request(String act, String subject) {
+        OwnableItem item = item();
+        long end = item.now() + OwnerRequest.VALID_MAX.toMillis();
+        String signed = new OwnerRequest(subject, end, "")
+                .signed(
+                        act,
+                        item.chain(),
+                        item.name(),
+                        item.verdict().owner().orElseThrow().since().entry());
+        return new OwnerRequest(subject, end, sign(signed.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** An invitation with all its signatures; the server has seen none of them. */
+    record Deal(OwnerRequest request, Transfer transfer) {
+        String invite() {
+            return request.subject();
+        }
+
+        HandingOn.Acceptance acceptance() {
+            return new HandingOn.Acceptance(
+                    transfer.k(),
+                    transfer.accept().byInvite(),
+                    transfer.accept().byTaker());
+        }
+    }
+
+    Deal deal(TestOwner invite, TestOwner taker) {
+        OwnableItem item = item();
+        OwnerRequest request = request("offer", invite.key());
+        byte[] offer = Tag.OFFER.before(
+                Transfer.Offer.signed(item.chain(), invite.key(), item.name(), request.notAfter(), item.sequence()));
+        byte[] accept = Tag.ACCEPT.before(Transfer.Accept.signed(
+                item.name(), taker.key(), Hash.over(offer).hex()));
+        return new Deal(
+                request,
+                new Transfer(
+                        item.name(),
+                        taker.key(),
+                        new Transfer.Offer(invite.key(), request.notAfter(), sign(offer)),
+                        new Transfer.Accept(invite.sign(accept), taker.sign(accept))));
+    }
+
+    public Transfer presentTo(TestOwner taker) {
+        Deal deal = deal(another(), taker);
+        done(HANDING.invite(item(), deal.request(), deal.transfer().offer().sig()));
+        done(HANDING.accept(item(), deal.invite(), deal.acceptance()));
+        return deal.transfer();
+    }
+}

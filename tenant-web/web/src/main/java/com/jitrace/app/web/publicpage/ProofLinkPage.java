@@ -1,0 +1,45 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.ownership.ShowingOwnership;
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.catalogue.Translation;
+import java.util.List;
+
+/** The data of a proof link's page. It does not show the code: a listing must not be enough to copy the label. */
+public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, String digits) {
+    /** Whether the item's state comes before what the owner says. */
+    public boolean warned() {
+        return wording.verdict().state() != State.SOLD;
+    }
+
+    public String colour() {
+        return warned() ? wording.colour() : wording.notes().isEmpty() ? "green" : "amber";
+    }
+
+    public String until() {
+        return wording.day(link.request().notAfter());
+    }
+
+    public List<Translation> product() {
+        return wording
+                .verdict()
+                .product()
+                .map(sheet -> sheet.words(wording.text().language().tag()))
+                .stream()
+                .toList();
+    }
+
+    public List<String> pictures() {
+        return wording.verdict().product().stream()
+                .flatMap(sheet -> sheet.pictures().stream())
+                .map(hash -> "/media/" + link.item().issued().ref() + "/" + hash + MediaServlet.SMALL + ".jpg")
+                .toList();
+    }
+
+    public String live() {
+        return link.answeredAgo(digits)
+                .map(seconds -> wording.text().say("own.answered", digits, seconds))
+                .orElseGet(() -> wording.text().say("own.unanswered"));
+    }
+}

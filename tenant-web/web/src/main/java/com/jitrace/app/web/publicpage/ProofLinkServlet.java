@@ -1,0 +1,79 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.ownership.OwnableItemJson;
+import com.jitrace.app.consumer.ownership.ShowingOwnership;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Answers a proof link with the item's present state: a page without script, or JSON for marketplaces. */
+@WebServlet("/own/*")
+public class ProofLinkServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+    private static final int FOUR_DIGITS = 10_000;
+
+    private final transient ShowingOwnership showing;
+    private final transient RandomGenerator chance;
+
+    @Inject
+    public ProofLinkServlet(ShowingOwnership showing, RandomGenerator chance) {
+        this.showing = showing;
+        this.chance = chance;
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response)
+            throws ServletException, IOException {
+        Optional<ShowingOwnership.OpenLink> link = showing.find(
+                Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1));
+        Language language = ItemServlet.chosen(request);
+        String digits = Optional.ofNullable(request.getParameter("digits"))
+                .filter(given -> given.matches("[0-9]{4}"))
+                .orElseGet(() -> String.format(Locale.ROOT, "%04d", chance.nextInt(FOUR_DIGITS)));
+        response.setStatus(link.isPresent() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_GONE);
+        response.setHeader("Vary", "Accept, Accept-Language");
+        if (ItemServlet.wantsJson(request)) {
+            JsonObject json = link.map(open -> json(open, digits, language))
+                    .orElseGet(JsonFactory::object)
+                    .add("open", link.isPresent())
+                    .build();
+            response.setContentType("application/json");
+            response.getOutputStream().write(json.toString().getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        request.setAttribute("text", Texts.in(language));
+        request.setAttribute(
+                "links",
+                link
+                        .map(open ->
+                                new ProofLinkPage(open, new Wording(open.item().verdict(), Texts.in(language)), digits))
+                        .stream()
+                        .toList());
+        request.getRequestDispatcher("/WEB-INF/consumer/own.xhtml").forward(request, response);
+    }
+
+    private static JsonObjectBuilder json(ShowingOwnership.OpenLink link, String digits, Language language) {
+        JsonObjectBuilder json = OwnableItemJson.of(link.item(), language)
+                .add("for", link.request().subject())
+                .add("notAfter", link.request().notAfter())
+                .add("sig", link.request().sig())
+                .add("digits", digits);
+        link.answeredAgo(digits).ifPresent(seconds -> json.add("answeredSecondsAgo", seconds.longValue()));
+        return json;
+    }
+}

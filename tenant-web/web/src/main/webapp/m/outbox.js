@@ -1,0 +1,45 @@
+/* Scans of a shop or warehouse on their way: scanned → kept → sent → recorded, or refused. A scan's id is its Idempotency-Key. */
+import {ask} from './server.js';
+import {change, read, write} from './store.js';
+
+const SESSION = {credentials: 'same-origin'}, SHOWN_MILLIS = 24 * 3600000;
+/** Statuses after which the same request can still succeed. */
+const PASSING = [401, 408, 409, 429];
+
+export const scans = () => read('outbox', []);
+export const changeScans = next => change('outbox', [], next);
+const set = (scan, more) => changeScans(all => all.map(one => one.id === scan.id ? {...one, ...more} : one));
+
+/** The person who is signed in now; kept for times without a network. */
+export async function signedIn() {
+  const worker = await ask('work', undefined, SESSION);
+  await write('worker', worker);
+  return worker;
+}
+
+async function submit(scan) {
+  try {
+    const {submissions} = await ask(scan.act, scan.body, {...SESSION, headers: {'Idempotency-Key': scan.id}});
+    await set(scan, {state: 'sent', submissions});
+  } catch (trouble) {
+    if (!(trouble.status < 500) || PASSING.includes(trouble.status)) throw trouble;
+    await set(scan, {state: 'refused', detail: trouble.detail});
+  }
+}
+
+async function follow(scan) {
+  const receipts = await Promise.all(scan.submissions.map(id => ask('submissions/' + id, undefined, SESSION)));
+  const refused = receipts.find(receipt => receipt.state === 'REFUSED');
+  if (refused) await set(scan, {state: 'refused', detail: refused.detail});
+  else if (receipts.every(receipt => receipt.state === 'FINAL')) await set(scan, {state: 'recorded', recordedAt: Date.now()});
+}
+
+/** Sends in the order of scanning, and only under the account that scanned. Throws what stops it. */
+export const send = () => navigator.locks.request('jitrace-outbox', async () => {
+  if (!(await scans()).some(scan => ['kept', 'sent'].includes(scan.state))) return;
+  const {account} = await signedIn();
+  for (const [state, step] of [['kept', submit], ['sent', follow]]) {
+    for (const scan of await scans()) if (scan.state === state && scan.account === account) await step(scan);
+  }
+  await changeScans(all => all.filter(scan => !(scan.recordedAt < Date.now() - SHOWN_MILLIS)));
+});

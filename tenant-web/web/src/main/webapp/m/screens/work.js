@@ -1,0 +1,71 @@
+/* Receive, ship and sell by scans. A scan is "recorded" only after its receipt. */
+import {changeScans, scans, send, signedIn} from '../outbox.js';
+import {placeForm} from '../place.js';
+import {prepare, scanner} from '../scanner.js';
+import {expecting} from '../server.js';
+import {read, write} from '../store.js';
+import {aside, button, card, chip, choice, codeField, explain, flat, form, h, link, minute, pause, Refusal, say, text} from '../ui.js';
+import {refuseSecrets} from './home.js';
+
+const ACTS = ['receipts', 'shipments', 'sales'], SEND_MILLIS = 1500;
+const COLOURS = {scanned: 'grey', kept: 'amber', sent: 'blue', recorded: 'green', refused: 'red'};
+let hindrance, refresh;
+
+/** Runs as long as the app is open, on any screen. */
+export async function keepSending() {
+  for (; ; await pause(SEND_MILLIS)) {
+    hindrance = await send().catch(trouble => trouble);
+    await refresh?.();
+  }
+}
+
+const signIn = () => h('a.btn', {href: '/console/signin.xhtml', target: '_blank', 'data-testid': 'sign-in'}, say('work.sign-in'));
+
+const row = scan => h('li.job', {'data-state': scan.state}, chip(COLOURS[scan.state], say('work.' + scan.state)),
+  h('b', `${say('work.' + scan.act)} · ${scan.code.split('/').pop()}`), h('small', say('work.at', minute(scan.at))), scan.detail && h('p', {lang: 'en'}, scan.detail),
+  ['scanned', 'refused'].includes(scan.state) && button('remove', () => changeScans(all => all.filter(one => one.id !== scan.id)).then(refresh), '.plain'));
+
+/** A list that follows the outbox. */
+async function listed(wanted) {
+  const box = h('div.list', {'aria-live': 'polite'});
+  let shown;
+  await (refresh = async () => {
+    const some = (await scans()).filter(wanted), stamp = JSON.stringify([some, hindrance?.message]);
+    if (stamp === shown) return;
+    shown = stamp;
+    box.replaceChildren(...flat([hindrance && h('p.quote', hindrance.code === 'OFFLINE' ? say('work.offline') : explain(hindrance)),
+      hindrance?.status === 401 && signIn(), some.length && h('ul.card.rows', some.reverse().map(row))]));
+  })();
+  return box;
+}
+
+async function scanning(screen, act, {account, receivers}, {region, city, name}) {
+  if (act === 'shipments' && !receivers.length) throw new Refusal('NO_RECEIVER');
+  const open = scan => scan.account === account && scan.act === act && scan.state === 'scanned', typed = codeField('code');
+  async function add(code) {
+    typed.control.value = '';
+    refuseSecrets(code);
+    const scan = {id: crypto.randomUUID(), account, act, code, at: Date.now(), state: 'scanned'};
+    await changeScans(all => all.some(one => open(one) && one.code === code) ? all : [...all, scan]);
+    await refresh();
+  }
+  async function record(data) {
+    const body = scan => ({codes: [scan.code], region, city, to: data.get('to') ?? undefined});
+    await changeScans(all => all.map(scan => open(scan) ? {...scan, state: 'kept', body: body(scan)} : scan));
+    screen.go('#work');
+  }
+  screen.show(card('work.' + act, scanner(add), form('work.add', data => add(data.get('code').trim()), typed, '.plain')), await listed(open),
+    form('work.record', record, [act === 'shipments' && choice('to', receivers.map(one => [one.party, one.name])), aside('work.place', name)]));
+}
+
+export async function work(screen, act) {
+  const worker = await signedIn().catch(expecting('OFFLINE', 'UNAVAILABLE', 'NOT_SIGNED_IN')) || await read('worker'), place = await read('workplace');
+  if (!worker) return screen.show(card('', text('work.who'), signIn(), button('work.signed-in', screen.again, '.plain')));
+  if (!place || act === 'place') return screen.show(card('work.where', await placeForm(chosen => write('workplace', chosen).then(() => screen.go('#work')))));
+  if (ACTS.includes(act)) return scanning(screen, act, worker, place);
+  const others = (await scans()).filter(scan => scan.account !== worker.account && scan.state !== 'recorded').length;
+  screen.show(h('p', `${worker.name} · ${worker.organisation}`), ACTS.map(one => link('work.' + one, '#work/' + one, '.plain')),
+    await listed(scan => scan.account === worker.account), others && aside('work.others', others), h('a.text', {href: '#work/place'}, say('work.place', place.name)));
+  // without it the camera's button says so itself
+  await prepare().catch(expecting('SCANNER'));
+}

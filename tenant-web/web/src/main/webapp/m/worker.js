@@ -1,0 +1,23 @@
+/* Keeps the app's files for times without a network. Answers about items never pass through here: an old one must not look new. */
+const CACHE = 'jitrace-app', NETWORK_MILLIS_MAX = 4000;
+const FILES = ['', 'app.css', 'icon.svg', 'words?lang=en', 'words?lang=zh-CN',
+  ...['app', 'ui', 'store', 'server', 'keys', 'keeper', 'shelf', 'owned', 'scanner', 'place', 'outbox'].map(name => name + '.js'),
+  ...['home', 'claim', 'items', 'give', 'take', 'share', 'key', 'recover', 'check', 'work'].map(name => `screens/${name}.js`),
+].map(file => '/m/' + file).concat('/static/verifier.js', '/static/icons.svg');
+
+addEventListener('install', event => event.waitUntil(caches.open(CACHE).then(cache => cache.addAll(FILES)).then(() => skipWaiting())));
+addEventListener('activate', event => event.waitUntil(clients.claim()));
+
+async function newest(address) {
+  const cache = await caches.open(CACHE), kept = await cache.match(address, {ignoreVary: true});
+  const fetched = fetch(address, {cache: 'no-cache'}).then(async answer => {
+    if (answer.ok) await cache.put(address, answer.clone());
+    return answer.ok || !kept ? answer : kept;
+  });
+  return kept ? Promise.race([fetched.catch(() => kept), new Promise(late => setTimeout(late, NETWORK_MILLIS_MAX, kept))]) : fetched;
+}
+
+addEventListener('fetch', event => {
+  const {pathname, search} = new URL(event.request.url);
+  if (/^\/(m|static)\//.test(pathname)) event.respondWith(newest(pathname === '/m/' ? pathname : pathname + search));
+});

@@ -1,0 +1,41 @@
+/* The words of the proof panel: writes what the proof says, and compares the words of the page with the answer that was checked. */
+const language = document.documentElement.lang;
+const day = time => new Intl.DateTimeFormat(language, {dateStyle: 'long', timeZone: 'UTC'}).format(new Date(time));
+const tidy = text => text.replace(/\s+/g, ' ').trim();
+const said = selector => tidy(document.querySelector(selector)?.textContent || '');
+const element = (name, textContent) => Object.assign(document.createElement(name), {textContent});
+/** What is written depends on these steps. */
+const FOUNDATION = ['code', 'state', 'journey', 'block', 'signed', 'genesis'];
+
+export function write(words, {steps, facts, proved}) {
+  if (!proved.steps || steps.some(step => FOUNDATION.includes(step.id) && step.result !== 'ok')) return;
+  const box = document.getElementById('check-proved'), list = element('ol', '');
+  const country = region => `${new Intl.DisplayNames(language, {type: 'region'}).of(region.slice(0, 2))} (${region})`;
+  list.append(...proved.steps.map(step => element('li',
+    [words['act.' + step.act], step.day, step.city, step.region && country(step.region)].filter(Boolean).join(' · '))));
+  const when = new Date(facts.time).toLocaleString(language, {dateStyle: 'long', timeStyle: 'short'});
+  box.replaceChildren(element('h3', words['check.proved'].replace('%time%', when)),
+    element('p', [proved.brand, words['why.status.' + proved.status]].filter(Boolean).join(' · ')), list);
+  box.hidden = false;
+}
+
+/** Whether a sentence is one of those that the product has for this state. */
+function isOf(words, state, part, sentence) {
+  const pattern = text => tidy(text).split(/\{\d}/).map(piece => piece.replace(/[^\p{L}\p{N} ]/gu, '\\$&')).join('.*');
+  return Object.keys(words).some(key => key.startsWith(`verdict.${state}.`) && key.endsWith(part)
+    && new RegExp(`^${pattern(words[key])}$`).test(sentence));
+}
+
+export function compare(words, answer) {
+  const {state} = document.querySelector('[data-state]').dataset, top = said('[data-state]');
+  const stops = [...document.querySelectorAll('ol.journey li')].map(stop => tidy(stop.textContent));
+  const isStep = (stop, step) => step && stop.includes(day(step.time))
+    && [step.act, step.act === 'observe' && 'purchase'].some(act => stop.startsWith(words['act.' + act]));
+  const fits = isOf(words, state, 'label', said('[data-state] .label')) && isOf(words, state, 'head', said('#headline'))
+    && isOf(words, state, 'text', said('[data-state] .advice')) && said('.brand') === tidy(answer.brand || 'JiTrace')
+    // the number of checks may have grown since the page was made
+    && (state !== answer.state || state === 'REPEATED' || top.includes(tidy(answer.headline)))
+    && (state !== 'SOLD' || !answer.sale || top.includes(day(answer.sale.date)))
+    && stops.every((stop, at) => isStep(stop, answer.journey[at]));
+  return {id: 'words', result: !fits ? 'no' : stops.length < answer.journey.length ? 'none' : 'ok'};
+}
