@@ -42,6 +42,7 @@
   <servlet-mapping><servlet-name>error</servlet-name><url-pattern>/error</url-pattern></servlet-mapping>
 
   <mime-mapping><extension>jsonld</extension><mime-type>application/ld+json</mime-type></mime-mapping>
+  <mime-mapping><extension>csv</extension><mime-type>text/csv</mime-type></mime-mapping>
   <mime-mapping><extension>wasm</extension><mime-type>application/wasm</mime-type></mime-mapping>
   <session-config>
     <session-timeout>30</session-timeout>

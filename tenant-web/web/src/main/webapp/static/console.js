@@ -72,6 +72,10 @@
     });
   }
 
+  document.querySelectorAll('input[data-zone]').forEach(field => {
+    field.value ||= Intl.DateTimeFormat().resolvedOptions().timeZone || '';
+  });
+
   document.querySelectorAll('button[data-here]').forEach(button => {
     if (!navigator.geolocation) return;
     button.hidden = false;

@@ -5,6 +5,7 @@
 'use strict';
 if (!crypto.subtle) await import('/static/digest.js');
 const { sha, hex, unhex, verifies } = await import('/static/verifier.js');
+const { codeIn } = await import('/static/label-text.js');
 
 const ANSWER_MILLIS_MAX = 3000;
 const SNAPSHOT_MILLIS = 60000;
@@ -94,23 +95,15 @@ function start() {
   };
   const age = () => snapshot ? performance.now() - snapshot.since : Infinity;
 
-  /** The code as the server would read it from what a scanner sends. */
-  const bare = seen => {
-    const text = seen.trim();
-    const found = text.match(/^https?:\/\/[^/]+\/(?:01\/[0-9]{14}\/21|c)\/([^/?#]+)/)
-      || text.match(/^(?:\](?:d2|Q3|C1))?\x1d?01[0-9]{14}21([0-9A-Za-z]{20})(?:\x1d|$)/) || text.match(/^\(01\)[0-9]{14}\(21\)([^(]+)/);
-    return (found ? found[1] : text).replace(/[-\s]/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');
-  };
-
   /** What the gate may do by itself: let in what the snapshot lets in, once; everything else is put aside. */
   const byItself = async scan => {
     if (!scan.code.trim()) return { decision: 'REJECT', reasons: ['NO_CODE'] };
     if (age() > SNAPSHOT_MILLIS) return { decision: 'QUARANTINE', say: words['live.no-snapshot'] };
-    const code = bare(scan.code);
+    const code = codeIn(scan.code);
     const hash = hex(await sha(bytes('jitrace/v1/gate-code\n'), bytes(snapshot.salt + code))).slice(0, 32);
     const part = snapshot.parts.get(hash);
     if (!part) return { decision: 'QUARANTINE', say: words['live.unknown-offline'] };
-    if ((await kept()).some(other => other.id !== scan.id && bare(other.code) === code)) return { decision: 'REJECT', reasons: ['ALREADY_RECEIVED'] };
+    if ((await kept()).some(other => other.id !== scan.id && codeIn(other.code) === code)) return { decision: 'REJECT', reasons: ['ALREADY_RECEIVED'] };
     return part.decision === 'ACCEPT'
       ? { decision: 'ACCEPT', say: words['live.let-in'] }
       : { decision: part.decision, reasons: part.reasons.split(' ') };
@@ -323,13 +316,17 @@ function start() {
     const canvas = document.createElement('canvas');
     const context = canvas.getContext('2d', { willReadFrequently: true });
     // Asked for the code in the picture: "" when there is none.
+    let close = true;
     return () => new Promise((found, trouble) => {
       reader.onmessage = ({ data }) => data.trouble ? trouble(new Error(data.trouble)) : found(data.text);
       reader.onerror = () => trouble(new Error('the reader of codes was not loaded'));
-      const scale = Math.min(1, LOOK_PIXELS_MAX / Math.max(view.videoWidth, view.videoHeight, 1));
-      canvas.width = Math.max(1, Math.round(view.videoWidth * scale));
-      canvas.height = Math.max(1, Math.round(view.videoHeight * scale));
-      context.drawImage(view, 0, 0, canvas.width, canvas.height);
+      // every second look takes the middle at full size: a small symbol has too few pixels in the shrunk picture
+      close = !close;
+      const [width, height] = [view.videoWidth, view.videoHeight].map(side => Math.max(1, close ? Math.min(side, LOOK_PIXELS_MAX) : side));
+      const scale = Math.min(1, LOOK_PIXELS_MAX / Math.max(width, height));
+      canvas.width = Math.max(1, Math.round(width * scale));
+      canvas.height = Math.max(1, Math.round(height * scale));
+      context.drawImage(view, (view.videoWidth - width) / 2, (view.videoHeight - height) / 2, width, height, 0, 0, canvas.width, canvas.height);
       reader.postMessage(context.getImageData(0, 0, canvas.width, canvas.height));
     });
   };
@@ -338,7 +335,7 @@ function start() {
     if (watching) return stopWatching();
     try {
       read = read || codeReader();
-      watching = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
+      watching = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment', width: { ideal: 1920 }, height: { ideal: 1080 } } });
       view.srcObject = watching;
       view.hidden = false;
       camera.setAttribute('aria-pressed', 'true');

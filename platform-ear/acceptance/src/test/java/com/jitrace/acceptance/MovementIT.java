@@ -320,7 +320,7 @@ class MovementIT {
                 .startsWith("200 region DE-HHH REGION_UNKNOWN ")
                 .contains("DE-HH");
         assertThat(faults.get(4)).isEqualTo("301 city " + city + " CITY_TOO_LONG " + city.substring(1));
-        assertThat(faults.get(5)).startsWith("402 time yesterday TIME_FORM 20");
+        assertThat(faults.get(5)).isEqualTo("402 time yesterday TIME_FORM ");
         assertThat(faults.get(6)).startsWith("500  " + codes.get(499)[2] + ",DE-HH CELLS code,region,city,time");
         assertThat(distributor
                         .text("/api/v1/imports/" + run.getString("id") + "/bad-rows.csv")

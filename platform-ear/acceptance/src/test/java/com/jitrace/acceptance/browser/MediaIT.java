@@ -43,7 +43,7 @@ class MediaIT {
     private static final String PICTURES = "/api/v1/pictures";
     private static final String MEDIA = "/api/v1/media";
     private static final String NO_PICTURE =
-            "Send a whole JPEG, PNG or WebP picture of at most 8 MB and 50 megapixels.";
+            "Send a whole JPEG, PNG or WebP picture of at most 8 MB and 100 megapixels.";
     private static final String NO_FILE = "neither a PDF document nor an MP4 or WebM video";
     private static final String CUT_OFF = "This file is cut off: upload it again.";
 

@@ -141,7 +141,7 @@ class PartsWalkIT {
         desk.open("partrecords")
                 .upload("file", "shafts.csv", file.replaceFirst(",10\\.03,", ",10.3,"))
                 .click("records-check");
-        assertThat(desk.page().getByTestId("bad-row").first()).hasText("1");
+        assertThat(desk.page().getByTestId("bad-row").first()).hasText("2");
         desk.shown("walk-file-fault");
         desk.open("partrecords").upload("file", "shafts.csv", file).click("records-check");
         assertThat(desk.page().getByTestId("records-summary")).containsText("2,000");

@@ -1,18 +1,12 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -20,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 
 /** Finds cities offline, by name or by coordinates (GeoNames, CC-BY; see places-licence.txt). The data are loaded at the first use. */
 public final class Cities {
@@ -54,9 +47,6 @@ public final class Cities {
 
     /** @param names its names without accents and case; Chinese ones without the character for "city" */
     private record Entry(City city, List<String> names, float latitude, float longitude) {
-        boolean is(String wanted) {
-            return names.contains(wanted);
-        }
 
         boolean beginsWith(String wanted) {
             return names.stream().anyMatch(name -> name.startsWith(wanted));
@@ -75,9 +65,14 @@ public final class Cities {
                                 Point::new)));
     }
 
-    /** Cities with this name, or else those whose names begin with it; accents and case are ignored. */
+    private static final class Indexed {
+        private static final CityNames NAMES =
+                new CityNames(Loaded.ALL.stream().map(Entry::names).toList());
+    }
+
+    /** For proposals: cities with this name, or else those whose names begin with it; accents and case are ignored. */
     public static List<City> named(String typed) {
-        String wanted = folded(typed);
+        String wanted = CityNames.folded(typed);
         if (wanted.isEmpty()) {
             return List.of();
         }
@@ -85,14 +80,22 @@ public final class Cities {
         return exact.isEmpty() ? matching(Loaded.ALL.stream().filter(e -> e.beginsWith(wanted))) : exact;
     }
 
-    /** Cities with this whole name. */
+    /** Cities with this whole name in any language, the largest first. */
     public static List<City> called(String typed) {
-        String wanted = folded(typed);
-        return matching(Loaded.ALL.stream().filter(e -> e.is(wanted)));
+        return matching(all(typed));
     }
 
-    private static String folded(String typed) {
-        return EditDistance.fold(typed).replaceFirst("(?<=..)市$", "");
+    /** The region in which all cities with this whole name lie; empty when that would be a guess. */
+    public static Optional<String> onlyRegion(String typed) {
+        List<String> regions =
+                all(typed).map(entry -> entry.city().region()).distinct().toList();
+        return regions.size() == 1 && !regions.getFirst().isEmpty()
+                ? Optional.of(regions.getFirst())
+                : Optional.empty();
+    }
+
+    private static Stream<Entry> all(String typed) {
+        return Indexed.NAMES.find(typed).stream().map(Loaded.ALL::get);
     }
 
     private static List<City> matching(Stream<Entry> entries) {
@@ -134,30 +137,23 @@ public final class Cities {
     }
 
     private static List<String> names(String name, String... chinese) {
-        return Stream.concat(Stream.of(EditDistance.fold(name)), Arrays.stream(chinese))
+        return Stream.concat(Stream.of(Spelling.fold(name)), Arrays.stream(chinese))
                 .filter(one -> !one.isEmpty())
                 .toList();
     }
 
     private static List<Entry> load() {
-        InputStream packed = Objects.requireNonNull(Cities.class.getResourceAsStream("cities.csv.gz"));
-        try (BufferedReader file =
-                new BufferedReader(new InputStreamReader(new GZIPInputStream(packed), StandardCharsets.UTF_8))) {
-            List<Entry> all = new ArrayList<>();
-            for (String line = file.readLine(); line != null; line = file.readLine()) {
-                String[] parts = line.split(";", -1);
-                String country = parts[1].intern();
-                String region = parts[2].isEmpty() ? "" : (country + "-" + parts[2]).intern();
-                String[] chinese = parts[5].split("/", -1);
-                all.add(new Entry(
-                        new City(parts[0], chinese[0], country, region),
-                        names(parts[0], chinese),
-                        Float.parseFloat(parts[3]),
-                        Float.parseFloat(parts[4])));
-            }
-            return List.copyOf(all);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the cities cannot be read", e);
-        }
+        List<Entry> all = new ArrayList<>();
+        PackedLines.read("cities.csv.gz", parts -> {
+            String country = parts[1].intern();
+            String region = parts[2].isEmpty() ? "" : (country + "-" + parts[2]).intern();
+            String[] chinese = parts[5].split("/", -1);
+            all.add(new Entry(
+                    new City(parts[0], chinese[0], country, region),
+                    names(parts[0], chinese),
+                    Float.parseFloat(parts[3]),
+                    Float.parseFloat(parts[4])));
+        });
+        return List.copyOf(all);
     }
 }

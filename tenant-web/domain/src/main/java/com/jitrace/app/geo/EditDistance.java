@@ -1,23 +1,9 @@
 package com.jitrace.app.geo;
 
-import java.text.Normalizer;
-import java.util.Locale;
-
 /** The difference between two words, for suggestions after typing errors. */
 public final class EditDistance {
-    private static final int CHARACTERS_MAX = 80;
 
     private EditDistance() {}
-
-    /** The text without accents, case and punctuation. */
-    public static String fold(String text) {
-        String cut = text.trim();
-        cut = cut.substring(0, Math.min(cut.length(), CHARACTERS_MAX));
-        return Normalizer.normalize(cut, Normalizer.Form.NFKD)
-                .replaceAll("\\p{M}", "")
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{Nd}]", "");
-    }
 
     /** The Levenshtein distance. */
     public static int distance(String a, String b) {

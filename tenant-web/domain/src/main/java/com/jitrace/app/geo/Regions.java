@@ -1,6 +1,7 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Spelling;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.text.Collator;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Names of regions (ISO 3166-2) in the product's languages. */
 public final class Regions {
@@ -29,6 +32,35 @@ public final class Regions {
     private static final Map<String, String[]> NAMES = load();
 
     private Regions() {}
+
+    /** Codes by folded names, built at the first use. */
+    private static final class Indexed {
+        private static final Map<String, List<String>> USUAL = new HashMap<>();
+        private static final Map<String, List<String>> FURTHER = new HashMap<>();
+        private static final Map<String, List<String>> COUNTRIES = new HashMap<>();
+
+        static {
+            NAMES.forEach((code, names) -> {
+                Arrays.stream(names).limit(NAMES_OF_REGION).forEach(name -> add(USUAL, name, code));
+                for (Language language : Language.values()) {
+                    add(USUAL, name(code, language), code);
+                    add(COUNTRIES, countryName(code.substring(0, 2), language), code.substring(0, 2));
+                }
+            });
+            PackedLines.read(
+                    "region-names.csv.gz",
+                    names -> Arrays.stream(names).skip(1).forEach(name -> add(FURTHER, name, names[0].intern())));
+        }
+
+        private static void add(Map<String, List<String>> codes, String name, String code) {
+            codes.merge(
+                    Spelling.fold(name),
+                    List.of(code),
+                    (some, more) -> Stream.concat(some.stream(), more.stream())
+                            .distinct()
+                            .toList());
+        }
+    }
 
     /** An option of a selection list. */
     public record Choice(String code, String name) {}
@@ -72,28 +104,18 @@ public final class Regions {
 
     /** The regions with this code or name, in any language; accents, case and the endings 市, 省 and 区 are ignored. */
     public static List<String> named(String typed) {
-        String wanted = EditDistance.fold(typed);
-        String bare = wanted.replaceAll("(市|省|自治区|区)$", "");
-        return wanted.isEmpty()
-                ? List.of()
-                : NAMES.entrySet().stream()
-                        .filter(entry -> Arrays.stream(entry.getValue())
-                                .limit(NAMES_OF_REGION)
-                                .map(EditDistance::fold)
-                                .anyMatch(name -> name.equals(wanted) || name.equals(bare)))
-                        .map(Map.Entry::getKey)
-                        .toList();
+        String wanted = Spelling.fold(typed);
+        return Stream.of(Indexed.USUAL, Indexed.FURTHER)
+                .flatMap(names -> Stream.of(wanted, wanted.replaceFirst("(市|省|自治区|区)$", ""))
+                        .map(name -> List.copyOf(names.getOrDefault(name, List.of()))))
+                .filter(codes -> !codes.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     /** The country (ISO 3166-1) with this name in any language. */
     public static Optional<String> countryNamed(String typed) {
-        String wanted = EditDistance.fold(typed);
-        return NAMES.keySet().stream()
-                .map(code -> code.substring(0, 2))
-                .distinct()
-                .filter(code -> Arrays.stream(Language.values())
-                        .anyMatch(language ->
-                                EditDistance.fold(countryName(code, language)).equals(wanted)))
+        return Indexed.COUNTRIES.getOrDefault(Spelling.fold(typed), List.of()).stream()
                 .findFirst();
     }
 
@@ -108,23 +130,21 @@ public final class Regions {
      * has. Empty when there is none or several.
      */
     public static Optional<String> read(String typed) {
-        Optional<String> code = code(typed.strip().split("[\\s·,]+", 2)[0]).filter(Regions::known);
+        Optional<String> code =
+                code(Spelling.plain(typed).split("[\\s·,]+", 2)[0]).filter(Regions::known);
         if (code.isPresent()) {
             return code;
         }
-        String wanted = EditDistance.fold(typed);
-        List<String> named = NAMES.keySet().stream()
-                .filter(one -> Arrays.stream(Language.values())
-                        .anyMatch(language -> wanted.equals(EditDistance.fold(regionName(one, language)))
-                                || wanted.equals(EditDistance.fold(name(one, language)))))
-                .limit(2)
+        // without its dash, a code is also a word: "Inga" is not IN-GA
+        List<String> named = named(typed).stream()
+                .filter(one -> !Spelling.fold(one).equals(Spelling.fold(typed)))
                 .toList();
         return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
     /** Suggestions for an incomplete text: regions whose name, code or country begins with it, matching names first; at most twelve. */
     public static List<Choice> proposals(String typed, Language language) {
-        String wanted = EditDistance.fold(typed);
+        String wanted = Spelling.fold(typed);
         if (wanted.isEmpty()) {
             return List.of();
         }
@@ -138,13 +158,13 @@ public final class Regions {
     }
 
     private static int rank(String code, String wanted, Language language) {
-        if (EditDistance.fold(regionName(code, language)).startsWith(wanted)) {
+        if (Spelling.fold(regionName(code, language)).startsWith(wanted)) {
             return 0;
         }
-        if (EditDistance.fold(code).startsWith(wanted)) {
+        if (Spelling.fold(code).startsWith(wanted)) {
             return 1;
         }
-        return EditDistance.fold(countryName(code.substring(0, 2), language)).startsWith(wanted) ? 2 : NO_RANK;
+        return Spelling.fold(countryName(code.substring(0, 2), language)).startsWith(wanted) ? 2 : NO_RANK;
     }
 
     /** Whether the table has this ISO 3166-2 code. */
@@ -154,7 +174,7 @@ public final class Regions {
 
     /** The regions whose code or name is most similar to the text, best first; at most three. */
     public static List<String> nearest(String typed) {
-        String wanted = EditDistance.fold(typed);
+        String wanted = Spelling.fold(typed);
         return NAMES.entrySet().stream()
                 .map(e -> Map.entry(e.getKey(), nearness(wanted, e.getValue())))
                 .filter(e -> e.getValue() <= Math.max(1, wanted.length() / 3))
@@ -166,10 +186,10 @@ public final class Regions {
 
     private static int nearness(String wanted, String[] names) {
         return Math.min(
-                EditDistance.distance(wanted, EditDistance.fold(names[0])),
+                EditDistance.distance(wanted, Spelling.fold(names[0])),
                 Math.min(
-                        EditDistance.distance(wanted, EditDistance.fold(names[1])),
-                        EditDistance.distance(wanted, EditDistance.fold(names[2]))));
+                        EditDistance.distance(wanted, Spelling.fold(names[1])),
+                        EditDistance.distance(wanted, Spelling.fold(names[2]))));
     }
 
     /** "Shanghai, China"; an unknown code is returned unchanged. */

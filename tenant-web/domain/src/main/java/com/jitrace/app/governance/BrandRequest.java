@@ -77,15 +77,21 @@ public record BrandRequest(
         return false;
     }
 
-    /** Whether two lists of prefixes, separated by blanks, have GTINs in common. */
+    /** Whether two lists of prefixes, separated by blanks, have GTINs in common. A U.P.C. prefix is the GS1 prefix without its leading zero. */
     static boolean overlap(String ones, String others) {
         for (String one : ones.split(" ")) {
             for (String other : others.split(" ")) {
-                if (!one.isEmpty() && !other.isEmpty() && (one.startsWith(other) || other.startsWith(one))) {
+                if (!one.isEmpty()
+                        && !other.isEmpty()
+                        && (nested(one, other) || nested("0" + one, other) || nested(one, "0" + other))) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private static boolean nested(String one, String other) {
+        return one.startsWith(other) || other.startsWith(one);
     }
 }

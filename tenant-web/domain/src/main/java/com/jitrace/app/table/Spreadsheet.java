@@ -1,18 +1,21 @@
 package com.jitrace.app.table;
 
+import com.jitrace.app.text.Sentence;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Reads the first sheet of a workbook (XLSX, ISO/IEC 29500-1) as texts. For safety it evaluates no formulas, resolves no XML entities, and stops
+ * Reads the visible sheets of a workbook (XLSX, ISO/IEC 29500-1) as texts. For safety it evaluates no formulas, resolves no XML entities, and stops
  * when the cells have more text than the limit. Numbers are rounded to 15 significant digits, as spreadsheet programs show them.
  */
 public final class Spreadsheet {
@@ -28,77 +31,66 @@ public final class Spreadsheet {
     /** The numbers of a workbook are 64-bit ones (xsd:double), which end here. A larger exponent would be written out as so many zeros. */
     private static final int EXPONENT_MAX = 308;
 
-    private static final String WORKBOOK = "xl/workbook.xml";
-    private static final String RELATIONSHIPS = "xl/_rels/workbook.xml.rels";
-    private static final String SHEET = "xl/worksheets/sheet1.xml";
+    /** A character that XML cannot carry (ST_Xstring). */
+    private static final Pattern ESCAPE = Pattern.compile("_x([0-9A-Fa-f]{4})_");
+
     private static final String STRINGS = "xl/sharedStrings.xml";
     private static final MathContext SHOWN = new MathContext(15);
 
     private final List<String> strings;
-    private final List<List<String>> rows = new ArrayList<>();
-    private final int rowsMax;
-    private final int columnsMax;
+    private final WorkbookOutline outline;
+    private final TableKind kind;
     private int bytesLeft = TABLE_BYTES_MAX;
 
-    private Spreadsheet(List<String> strings, int rowsMax, int columnsMax) {
+    private Spreadsheet(List<String> strings, WorkbookOutline outline, TableKind kind) {
         this.strings = strings;
-        this.rowsMax = rowsMax;
-        this.columnsMax = columnsMax;
+        this.outline = outline;
+        this.kind = kind;
     }
 
     /** Whether these bytes are a ZIP file, as every workbook is. */
-    public static boolean looksLike(byte[] bytes) {
+    static boolean looksLike(byte[] bytes) {
         return bytes.length > 4 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] == 3 && bytes[3] == 4;
     }
 
-    /** The rows of the first sheet; empty when the file is no workbook or exceeds a limit. */
-    public static Optional<List<List<String>>> read(byte[] bytes, int rowsMax, int columnsMax) {
+    /** The first of the sheets that look most like a table of this kind. */
+    static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
         WorkbookParts parts = new WorkbookParts(bytes);
         try {
-            String first = firstSheet(parts);
-            List<String> shared = parts.read(STRINGS, xml -> strings(xml, rowsMax * columnsMax))
+            WorkbookOutline outline = new WorkbookOutline(parts);
+            List<String> shared = parts.read(STRINGS, xml -> strings(xml, (kind.rowsMax() + 1) * kind.columnsMax()))
                     .orElse(List.of());
-            Spreadsheet reader = new Spreadsheet(shared, rowsMax, columnsMax);
-            return parts.read(first, reader::sheet).filter(whole -> whole).map(whole -> reader.rows);
+            return new Spreadsheet(shared, outline, kind).best(parts);
         } catch (IOException | XMLStreamException | IllegalArgumentException e) {
-            return Optional.empty(); // the caller explains the expected format
+            throw new UnreadableTable("table.workbook", TABLE_BYTES_MAX >> 20);
         }
     }
 
-    /**
-     * Path of the sheet that the workbook lists first. It need not be sheet1, because spreadsheet programs keep the numbers when sheets are moved or
-     * deleted.
-     */
-    private static String firstSheet(WorkbookParts parts) throws IOException, XMLStreamException {
-        Optional<String> id = parts.read(WORKBOOK, sheets -> attribute(sheets, "sheet", sheet -> true, "id"))
-                .flatMap(found -> found);
-        if (id.isEmpty()) {
-            return SHEET;
-        }
-        Predicate<XMLStreamReader> named = one -> id.get().equals(one.getAttributeValue(null, "Id"));
-        return parts.read(RELATIONSHIPS, targets -> attribute(targets, "Relationship", named, "Target"))
-                .flatMap(found -> found)
-                .map(target -> target.startsWith("/") ? target.substring(1) : "xl/" + target)
-                .orElse(SHEET);
-    }
-
-    /** An attribute of the first element that fits. */
-    private static Optional<String> attribute(
-            XMLStreamReader xml, String element, Predicate<XMLStreamReader> fits, String name)
-            throws XMLStreamException {
-        return goTo(xml, element, fits) ? Optional.ofNullable(xml.getAttributeValue(null, name)) : Optional.empty();
-    }
-
-    private static boolean goTo(XMLStreamReader xml, String element, Predicate<XMLStreamReader> fits)
-            throws XMLStreamException {
-        while (xml.hasNext()) {
-            if (xml.next() == XMLStreamConstants.START_ELEMENT
-                    && xml.getLocalName().equals(element)
-                    && fits.test(xml)) {
-                return true;
+    private Grid best(WorkbookParts parts) throws IOException, XMLStreamException, UnreadableTable {
+        Grid best = null;
+        Optional<UnreadableTable> beyondLimit = Optional.empty();
+        for (WorkbookOutline.SheetPart sheet : outline.sheets()) {
+            Grid grid = new Grid(kind, true);
+            Optional<UnreadableTable> fault = Optional.empty();
+            try {
+                if (parts.read(sheet.path(), xml -> fill(grid, xml)).isEmpty()) {
+                    continue;
+                }
+            } catch (UnreadableTable e) {
+                fault = Optional.of(e); // counts only if this sheet is the table
+            }
+            if (outline.sheets().size() > 1) {
+                grid.note(Sentence.of("table.sheet", sheet.name()));
+            }
+            if (best == null || grid.likeness() > best.likeness()) {
+                best = grid;
+                beyondLimit = fault;
             }
         }
-        return false;
+        if (best == null || beyondLimit.isPresent()) {
+            throw beyondLimit.orElseGet(() -> new UnreadableTable("table.other-format"));
+        }
+        return best;
     }
 
     private static List<String> strings(XMLStreamReader xml, int stringsMax) throws XMLStreamException {
@@ -125,7 +117,9 @@ public final class Spreadsheet {
         while (xml.hasNext()) {
             int event = xml.next();
             if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals(until)) {
-                return text.toString();
+                return ESCAPE.matcher(text)
+                        .replaceAll(one ->
+                                Matcher.quoteReplacement(Character.toString(Integer.parseInt(one.group(1), 16))));
             } else if (event == XMLStreamConstants.START_ELEMENT
                     && xml.getLocalName().equals("t")) {
                 String run = characters(xml);
@@ -159,41 +153,43 @@ public final class Spreadsheet {
         }
     }
 
-    /** False when the sheet exceeds a limit. */
-    private boolean sheet(XMLStreamReader xml) throws XMLStreamException {
+    /** A workbook leaves out empty rows and cells, so the others name their place. */
+    private Grid fill(Grid grid, XMLStreamReader xml) throws XMLStreamException, UnreadableTable {
+        List<String> row = new ArrayList<>();
+        int line = 0;
         while (xml.hasNext()) {
-            if (xml.next() == XMLStreamConstants.START_ELEMENT) {
-                if (xml.getLocalName().equals("row")) {
-                    if (rows.size() == rowsMax) {
-                        return false;
-                    }
-                    rows.add(new ArrayList<>());
-                } else if (xml.getLocalName().equals("c") && !cell(xml)) {
-                    return false;
-                }
+            int event = xml.next();
+            if (event == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals("row")) {
+                line = Math.max(line + 1, Integer.parseInt(WorkbookOutline.attribute(xml, "r", "0")));
+            } else if (event == XMLStreamConstants.START_ELEMENT
+                    && xml.getLocalName().equals("c")) {
+                cell(xml, row, line);
+            } else if (event == XMLStreamConstants.END_ELEMENT
+                    && xml.getLocalName().equals("row")) {
+                grid.add(line, row);
+                row.clear();
             }
         }
-        return true;
+        return grid;
     }
 
-    private boolean cell(XMLStreamReader xml) throws XMLStreamException {
-        List<String> row = rows.get(rows.size() - 1);
+    private void cell(XMLStreamReader xml, List<String> row, int line) throws XMLStreamException, UnreadableTable {
         String place = xml.getAttributeValue(null, "r");
         int column = place == null ? row.size() : column(place);
-        if (column >= columnsMax || column < row.size()) {
-            return false;
-        }
-        String type = xml.getAttributeValue(null, "t");
-        String value = value(xml, type == null ? "n" : type);
+        String value = value(
+                xml,
+                WorkbookOutline.attribute(xml, "t", "n"),
+                Integer.parseInt(WorkbookOutline.attribute(xml, "s", "0")));
         bytesLeft -= utf8Bytes(value);
-        if (bytesLeft < 0) {
-            return false;
+        if (bytesLeft < 0 || column < row.size()) {
+            throw new XMLStreamException("too much text, or cells out of order");
         }
-        while (row.size() < column) {
-            row.add("");
+        if (column < kind.columnsMax()) {
+            row.addAll(Collections.nCopies(column - row.size(), ""));
+            row.add(value);
+        } else if (!value.isBlank()) {
+            throw new UnreadableTable("table.too-many-columns", line, kind.columnsMax());
         }
-        row.add(value);
-        return true;
     }
 
     /** Column number of a cell reference, counted from 0: A1 is 0, AA1 is 26. */
@@ -205,7 +201,7 @@ public final class Spreadsheet {
         return column - 1;
     }
 
-    private String value(XMLStreamReader xml, String type) throws XMLStreamException {
+    private String value(XMLStreamReader xml, String type, int style) throws XMLStreamException {
         if (type.equals("inlineStr")) {
             return text(xml, "c");
         }
@@ -224,24 +220,25 @@ public final class Spreadsheet {
         }
         return switch (type) {
             case "s" -> shared(value);
-            case "n" -> number(value);
+            case "n" -> outline.show(number(value), style);
+            case "b" -> value.equals("0") ? "FALSE" : "TRUE";
             default -> value;
         };
     }
 
-    /** The number without an exponent. Its length is judged first, because eleven characters can stand for a thousand million digits. */
-    private static String number(String written) {
+    /** The length of a number is judged first, because eleven characters can stand for a thousand million digits. */
+    private static BigDecimal number(String written) {
         if (written.length() > NUMBER_CHARACTERS_MAX) {
             throw new IllegalArgumentException("a number of " + written.length() + " characters");
         }
         BigDecimal number = new BigDecimal(written);
         long exponent = (long) number.precision() - number.scale() - 1;
         if (number.signum() == 0) {
-            return "0";
+            return BigDecimal.ZERO;
         } else if (Math.abs(exponent) > EXPONENT_MAX) {
             throw new IllegalArgumentException("a number with the exponent " + exponent);
         }
-        return number.round(SHOWN).stripTrailingZeros().toPlainString();
+        return number.round(SHOWN).stripTrailingZeros();
     }
 
     /** At least as many bytes as the text has in UTF-8, without encoding it. */

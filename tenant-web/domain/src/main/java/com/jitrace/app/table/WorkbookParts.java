@@ -22,11 +22,11 @@ public record WorkbookParts(byte[] workbook) {
     public static final int UNPACKED_BYTES_MAX = 64 * 1024 * 1024;
 
     interface Reader<T> {
-        T read(XMLStreamReader xml) throws XMLStreamException;
+        T read(XMLStreamReader xml) throws XMLStreamException, UnreadableTable;
     }
 
     /** Reads a part; empty when there is none with this name. */
-    <T> Optional<T> read(String name, Reader<T> reader) throws IOException, XMLStreamException {
+    <T> Optional<T> read(String name, Reader<T> reader) throws IOException, XMLStreamException, UnreadableTable {
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(workbook));
                 Limited unpacked = new Limited(zip)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

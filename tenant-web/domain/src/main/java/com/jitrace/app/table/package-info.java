@@ -1,4 +1,4 @@
-/** Reads workbooks as rows of texts; knows nothing of JiTrace.
+/** Reads text files and workbooks as tables of texts, however they were saved; knows nothing of JiTrace.
  *
  * <p>file → <b>table</b> → import
  */

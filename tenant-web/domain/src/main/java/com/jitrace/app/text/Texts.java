@@ -16,6 +16,7 @@ public final class Texts {
             "console",
             "delivery",
             "goods",
+            "inputs",
             "insight",
             "paper",
             "parts",

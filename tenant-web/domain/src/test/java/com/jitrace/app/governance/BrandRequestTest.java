@@ -45,6 +45,9 @@ class BrandRequestTest {
         assertThat(BrandRequest.overlap("9506", "1234 9506000")).isTrue();
         assertThat(BrandRequest.overlap("95060001", "9506000")).isTrue();
         assertThat(BrandRequest.overlap("9506001", "9506000")).isFalse();
+        assertThat(BrandRequest.overlap("614141", "0614141"))
+                .as("a U.P.C. prefix")
+                .isTrue();
         assertThat(BrandRequest.overlap("", "9506000")).isFalse();
     }
 

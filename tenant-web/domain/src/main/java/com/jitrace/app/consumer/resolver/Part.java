@@ -63,6 +63,10 @@ record Part(char signs, int min, int max, boolean optional, List<String> checks)
             case "yymmdd" -> isDate(value, false);
             case "yymmd0" -> isDate(value, true);
             case "hhmi" -> value.compareTo("2400") < 0 && value.substring(2).compareTo("60") < 0;
+            case "hh" -> value.compareTo("24") < 0;
+            case "mi", "ss" -> value.compareTo("60") < 0;
+            case "yesno" -> value.matches("[01]");
+            case "hyphen" -> value.equals("-");
             case "zero" -> value.chars().allMatch(c -> c == '0');
             case "nonzero" -> value.chars().anyMatch(c -> c != '0');
             case "nozeroprefix" -> value.equals("0") || !value.startsWith("0");

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.capture;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -100,11 +101,11 @@ public class AssemblyRecorder {
         List<Recorded.Trouble> troubles = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
         for (String text : parts) {
-            Code.read(SelectedItems.bare(text))
+            LabelText.code(text)
                     .ifPresentOrElse(
                             codes::add, () -> troubles.add(new Recorded.Trouble(text.trim(), "capture.mistyped")));
         }
-        Optional<Code> named = Code.read(SelectedItems.bare(item));
+        Optional<Code> named = LabelText.code(item);
         if (named.isEmpty()) {
             troubles.add(new Recorded.Trouble(item.trim(), "capture.mistyped"));
         }

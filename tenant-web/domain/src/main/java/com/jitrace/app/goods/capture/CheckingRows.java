@@ -70,6 +70,10 @@ class CheckingRows {
                 put(troubles, units.get(trouble.subject()), trouble);
             }
         });
+        if (act.equals("sell")) {
+            known.replaceAll((name, share) -> gathering.opened(who.organisation(), share));
+            soldTwice(who, items, known).forEach(trouble -> put(troubles, units.get(trouble.subject()), trouble));
+        }
         known.forEach((name, share) ->
                 checking.troubles(who, CheckingGoods.Step.of(act, whereOf(units, name), List.of(share))).stream()
                         .findFirst()
@@ -78,6 +82,35 @@ class CheckingRows {
             targets(who, read.good(), known, troubles);
         }
         return result(file, read, troubles);
+    }
+
+    /** The units that other rows sell a part of, or that one entry cannot name. */
+    private List<Recorded.Trouble> soldTwice(
+            SignedIn who, List<ImportCheck.Good> items, Map<String, BrandShare> units) {
+        List<Recorded.Trouble> troubles = new ArrayList<>();
+        Pieces sold = Pieces.ofItems(shares(who, items).stream()
+                .flatMap(share -> share.items().stream())
+                .toList());
+        for (Map.Entry<String, BrandShare> unit : units.entrySet()) {
+            Pieces inside = Pieces.ofItems(unit.getValue().items());
+            if (inside.isEmpty() || !sold.and(inside).isEmpty()) {
+                troubles.add(new Recorded.Trouble(
+                        unit.getKey(), inside.isEmpty() ? "capture.too-much" : "capture.unit-twice"));
+            } else {
+                sold = sold.or(inside);
+            }
+        }
+        return troubles;
+    }
+
+    /** The labels of the units out of which these rows ship or sell only some items. */
+    List<String> opened(SignedIn who, String act, List<ImportCheck.Good> rows) {
+        return act.equals("ship") || act.equals("sell")
+                ? checking.torn(who.organisation(), shares(who, rows)).stream()
+                        .map(one -> one.goods().unit())
+                        .distinct()
+                        .toList()
+                : List.of();
     }
 
     /** An unknown SSCC creates a new unit; an existing unit must be able to take contents. */

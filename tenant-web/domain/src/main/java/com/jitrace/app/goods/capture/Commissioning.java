@@ -2,6 +2,7 @@ package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -55,7 +56,7 @@ public class Commissioning {
 
     /** The code in typed or scanned text, which may be a link. */
     public static Optional<Code> read(String typed) {
-        return Code.read(SelectedItems.bare(typed));
+        return LabelText.code(typed);
     }
 
     /** The items of these codes; codes of brands for which the organisation does not work are left out. */

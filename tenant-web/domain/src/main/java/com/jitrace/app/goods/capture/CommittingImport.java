@@ -18,6 +18,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public class CommittingImport {
 
     @Inject
     private PackingRows packing;
+
+    @Inject
+    private UnitLabels labels;
 
     @Inject
     CommittingImport(
@@ -77,10 +81,15 @@ public class CommittingImport {
                 .toList();
         // the check has reported faulty units already
         Map<String, BrandShare> units = gathering.units(who.organisation(), named, trouble -> {});
+        if (file.act().equals("sell")) {
+            units.replaceAll((name, share) -> gathering.opened(who.organisation(), share));
+        }
         Map<OrganisationId, Party> parties = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
         organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
         Work work = new Work(who, rows, units, parties);
-        return databases.of(who.organisation(), session -> {
+        Map<String, List<String>> shipped = new HashMap<>();
+        ImportingMovements.Outcome outcome = databases.of(who.organisation(), session -> {
+            shipped.clear();
             first.accept(session);
             MovementImport row =
                     session.find(MovementImport.class, file.id(), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
@@ -88,8 +97,12 @@ public class CommittingImport {
             if (earlier.isPresent()) {
                 return earlier.get();
             }
-            return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work);
+            return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work, shipped);
         });
+        if (outcome instanceof ImportingMovements.Receipt) {
+            shipped.forEach((to, sent) -> labels.tell(who.organisation(), sent, to));
+        }
+        return outcome;
     }
 
     /**
@@ -136,7 +149,9 @@ public class CommittingImport {
         }
     }
 
-    private ImportingMovements.Outcome write(Session session, MovementImport row, Work work) {
+    /** @param shipped gets the shipped units by addressee, which must learn their labels */
+    private ImportingMovements.Outcome write(
+            Session session, MovementImport row, Work work, Map<String, List<String>> shipped) {
         Map<Group, List<ImportCheck.Good>> groups = work.rows().stream()
                 .collect(Collectors.groupingBy(
                         good -> new Group(good.where(), good.at(), good.other()),
@@ -150,7 +165,13 @@ public class CommittingImport {
                     entries,
                     new Recording.Act(row.act(), group.where(), group.at()),
                     work.shares(one.getValue()),
-                    (share, details) -> List.of(movement(row.act(), share.goods(), group.other(), details)));
+                    (share, details) -> {
+                        if (row.act().equals("ship") && share.goods() instanceof Goods.OfUnit unit) {
+                            shipped.computeIfAbsent(group.other(), to -> new ArrayList<>())
+                                    .add(unit.unit());
+                        }
+                        return List.of(movement(row.act(), share.goods(), group.other(), details));
+                    });
             if (refused.isPresent()) {
                 return new ImportingMovements.NotTaken(refused.get());
             }

@@ -1,31 +1,26 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.capture.ImportFile.Field;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.table.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Checks every row of a file and names each faulty cell; writes nothing. */
 final class ImportCheck {
     static final int CITY_CHARACTERS_MAX = 80;
     private static final int SUGGESTED_CODES_MAX = 200;
-    private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.Limits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
-    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm[:ss]");
+    private static final int SUGGESTED_PLACES_MAX = 100;
 
     /** Acts that can name a case or pallet instead of an item. */
-    private static final Set<String> OF_UNITS = Set.of("ship", "receive", "pack");
+    private static final Set<String> OF_UNITS = Set.of("ship", "receive", "sell", "pack");
 
     /** The subject of a row: an item, or a unit by its SSCC or id. */
     record Named(Optional<IssuedItem> item, String unit) {}
@@ -39,11 +34,10 @@ final class ImportCheck {
 
     record Result(List<Good> good, List<RowFault> faults) {}
 
-    /** The known regions, and suggestions for mistyped ones. */
-    interface RegionTable {
-        boolean known(String code);
-
-        List<String> nearest(String typed);
+    /** The partners that can get goods. */
+    interface PartnerTable {
+        /** Empty when none or several have the name. */
+        Optional<String> party(Named goods, String name);
     }
 
     /** The issued codes, and suggestions for mistyped ones. */
@@ -58,23 +52,27 @@ final class ImportCheck {
     private final String act;
     private final long now;
     private final CodeTable codes;
-    private final RegionTable regions;
+    private final PartnerTable partners;
+    private final int timeOfDayColumn;
+    private final Map<TypedPlace, Optional<String>> regions = new HashMap<>();
+    private final Map<TypedPlace, String> suggestedPlaces = new HashMap<>();
     private final Map<String, Integer> firstRow = new HashMap<>();
     private final List<RowFault> faults = new ArrayList<>();
     private int suggestedCodes;
 
-    ImportCheck(ImportFile file, String act, long now, CodeTable codes, RegionTable regions) {
+    ImportCheck(ImportFile file, String act, long now, CodeTable codes, PartnerTable partners) {
         this.file = file;
         this.act = act;
         this.now = now;
         this.codes = codes;
-        this.regions = regions;
+        this.partners = partners;
+        this.timeOfDayColumn = file.timeOfDayColumn();
     }
 
     Result check() {
         List<Optional<Code>> typed = file.rows().stream()
                 .map(row -> file.value(row, Field.CODE))
-                .map(text -> isUnit(text) ? Optional.<Code>empty() : Code.read(SelectedItems.bare(text)))
+                .map(text -> isUnit(text) ? Optional.<Code>empty() : LabelText.code(text))
                 .toList();
         Map<Code, IssuedItem> located =
                 codes.locate(typed.stream().flatMap(Optional::stream).toList());
@@ -85,7 +83,7 @@ final class ImportCheck {
             Optional<Named> named = cells(i + 1, row) ? named(i + 1, row, typed.get(i), located) : Optional.empty();
             Optional<PlaceInput> where = where(i + 1, row);
             Optional<Long> at = at(i + 1, row);
-            String other = act.equals("pack") ? into(i + 1, row) : to(i + 1, row);
+            String other = act.equals("pack") ? into(i + 1, row) : to(i + 1, row, named);
             if (faults.size() == before && named.isPresent() && at.isPresent()) {
                 good.add(new Good(i + 1, named.get(), where, at.get(), other));
             }
@@ -142,12 +140,12 @@ final class ImportCheck {
         if (++suggestedCodes > SUGGESTED_CODES_MAX) {
             return "";
         }
-        List<Code> near = codes.nearest(SelectedItems.bare(typed));
+        List<Code> near = codes.nearest(typed);
         return near.size() == 1 ? near.get(0).value() : "";
     }
 
     private Optional<PlaceInput> where(int number, List<String> row) {
-        String region = file.value(row, Field.REGION).toUpperCase(java.util.Locale.ROOT);
+        String region = file.value(row, Field.REGION);
         String city = file.value(row, Field.CITY);
         if (city.length() > CITY_CHARACTERS_MAX) {
             fault(
@@ -157,66 +155,56 @@ final class ImportCheck {
                     RowFault.Kind.CITY_TOO_LONG,
                     city.substring(0, CITY_CHARACTERS_MAX));
         }
-        if (region.isEmpty()) {
-            if (act.equals("sell") && row.size() == file.header().size()) {
-                fault(number, file.column(Field.REGION), "", RowFault.Kind.REGION_MISSING, "");
-            }
-            return Optional.empty();
-        }
-        if (!regions.known(region)) {
-            String nearest = String.join(" ", regions.nearest(file.value(row, Field.REGION)));
+        TypedPlace place = new TypedPlace(region, city);
+        Optional<String> certain = regions.computeIfAbsent(place, TypedPlace::certain);
+        if (certain.isEmpty()
+                && (!region.isEmpty()
+                        || (act.equals("sell") && row.size() == file.header().size()))) {
             fault(
                     number,
                     file.column(Field.REGION),
-                    file.value(row, Field.REGION),
-                    RowFault.Kind.REGION_UNKNOWN,
-                    nearest);
-            return Optional.empty();
+                    region,
+                    region.isEmpty() ? RowFault.Kind.REGION_MISSING : RowFault.Kind.REGION_UNKNOWN,
+                    candidates(place));
         }
-        return PlaceInput.read(region, city);
+        return certain.flatMap(code -> PlaceInput.read(code, city));
+    }
+
+    private String candidates(TypedPlace place) {
+        return suggestedPlaces.size() < SUGGESTED_PLACES_MAX
+                ? suggestedPlaces.computeIfAbsent(place, one -> String.join(" ", one.candidates()))
+                : suggestedPlaces.getOrDefault(place, "");
     }
 
     private Optional<Long> at(int number, List<String> row) {
-        String typed = file.value(row, Field.AT);
+        String day = file.value(row, Field.AT);
+        String typed = day.contains(":") ? day : (day + " " + Table.cell(row, timeOfDayColumn)).strip();
         if (typed.isEmpty()) {
             return Optional.of(now);
         }
-        Optional<Long> time = millis(typed);
-        if (time.isEmpty()) {
-            return no(number, file.column(Field.AT), typed, RowFault.Kind.TIME_FORM, example());
-        }
-        if (time.get() > now || time.get() < now - AGE_MILLIS_MAX) {
-            return no(number, file.column(Field.AT), typed, RowFault.Kind.TIME_WINDOW, example());
-        }
-        return time;
+        List<Long> meanings = EventTime.meanings(typed, file.zone(), now);
+        // no suggestion: a program that took it would record another day
+        return meanings.stream()
+                .filter(time -> EventTime.isRecent(time, now))
+                .findFirst()
+                .or(() -> no(
+                        number,
+                        file.column(Field.AT),
+                        typed,
+                        meanings.isEmpty() ? RowFault.Kind.TIME_FORM : RowFault.Kind.TIME_WINDOW,
+                        ""));
     }
 
-    private String example() {
-        return Instant.ofEpochMilli(now - now % 60_000L).toString();
-    }
-
-    /** Reads ISO 8601 times; UTC when there is no offset. */
-    static Optional<Long> millis(String typed) {
-        List<Function<String, Instant>> forms = List.of(
-                text -> OffsetDateTime.parse(text).toInstant(),
-                text -> LocalDateTime.parse(text).toInstant(ZoneOffset.UTC),
-                text -> LocalDateTime.parse(text, MINUTE).toInstant(ZoneOffset.UTC));
-        for (Function<String, Instant> form : forms) {
-            try {
-                return Optional.of(form.apply(typed).toEpochMilli());
-            } catch (DateTimeException | ArithmeticException e) {
-                continue; // try the next format
-            }
-        }
-        return Optional.empty();
-    }
-
-    private String to(int number, List<String> row) {
+    private String to(int number, List<String> row, Optional<Named> named) {
         String to = file.value(row, Field.TO);
-        if (act.equals("ship") && row.size() == file.header().size() && !to.matches("[0-9a-f]{32}")) {
-            fault(number, file.column(Field.TO), to, RowFault.Kind.ADDRESSEE, "");
+        if (!act.equals("ship") || named.isEmpty()) {
+            return "";
         }
-        return to;
+        return to.matches("[0-9a-f]{32}")
+                ? to
+                : partners.party(named.get(), to)
+                        .or(() -> no(number, file.column(Field.TO), to, RowFault.Kind.ADDRESSEE, ""))
+                        .orElse("");
     }
 
     private String into(int number, List<String> row) {

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -11,17 +12,20 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.table.Spreadsheet;
+import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
@@ -42,7 +46,14 @@ public class ImportingMovements {
      *
      * @param good number of rows without a fault
      */
-    public record DryRun(String id, String act, String fileHash, ImportFile file, int good, List<RowFault> faults)
+    public record DryRun(
+            String id,
+            String act,
+            String fileHash,
+            ImportFile file,
+            int good,
+            List<RowFault> faults,
+            ImportPreview preview)
             implements Outcome {}
 
     /**
@@ -53,12 +64,16 @@ public class ImportingMovements {
     public record Receipt(String id, String act, String fileHash, int items, List<Long> submissions, boolean again)
             implements Outcome {}
 
-    public record NotTaken(String code) implements Outcome {}
+    public record NotTaken(String code, Sentence why) implements Outcome {
+        public NotTaken(String code) {
+            this(code, Sentence.of(code));
+        }
+    }
 
     private final Databases databases;
     private final VisibleCodes familiar;
     private final CommittingImport committing;
-    private final RegionNames regions;
+    private final AddresseeNames partners;
     private final CurrentUser user;
 
     @Inject
@@ -78,34 +93,35 @@ public class ImportingMovements {
             Databases databases,
             VisibleCodes familiar,
             CommittingImport committing,
-            RegionNames regions,
+            AddresseeNames partners,
             CurrentUser user) {
         this.databases = databases;
         this.familiar = familiar;
         this.committing = committing;
-        this.regions = regions;
+        this.partners = partners;
         this.user = user;
     }
 
-    /** Reads a file and finds its columns by their names. */
+    /** Reads a file and finds its columns by their names; the zone is that of times which name none. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Outcome read(String act, byte[] bytes) {
+    public Outcome read(String act, byte[] bytes, ZoneId zone) {
         SignedIn who = user.required();
         if (!ACTS.contains(act) || act.equals("release") && !who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
             return new NotTaken("movements.no-act");
         }
         if (bytes.length > ImportFile.BYTES_MAX) {
-            return new NotTaken("movements.too-large");
+            return new NotTaken(
+                    "movements.too-large", ImportFile.KIND.tooLarge().why());
         }
-        Optional<ImportFile> file = Spreadsheet.looksLike(bytes)
-                ? MovementWorkbook.read(bytes)
-                : ImportFile.read(new String(bytes, StandardCharsets.UTF_8));
-        if (file.isEmpty()) {
-            return new NotTaken("movements.no-file");
+        ImportFile file;
+        try (Slots.Slot slot = TableSlots.SLOTS.take()) {
+            file = ImportFile.read(bytes, zone);
+        } catch (UnreadableTable e) {
+            return new NotTaken("movements.no-file", e.why());
         }
         MovementImport fresh = new MovementImport(
                 OrganisationId.random(chance).value(), act, Hash.over(bytes).hex(), who.accountId(), clock.millis());
-        fresh.keep(file.get());
+        fresh.keep(file);
         databases.of(who.organisation(), session -> {
             session.persist(fresh);
             return true;
@@ -160,11 +176,7 @@ public class ImportingMovements {
             ImportFile file = before;
             for (Cell cell : cells) {
                 ImportFile.Field field = ImportFile.Field.named(cell.field()).orElseThrow();
-                if (cell.row() >= 1
-                        && cell.row() <= file.rows().size()
-                        && file.columns().containsKey(field)) {
-                    file = file.mended(cell.row(), field, cell.value());
-                }
+                file = file.mended(cell.row(), field, cell.value());
             }
             return file;
         });
@@ -172,24 +184,22 @@ public class ImportingMovements {
 
     /** The faulty rows as CSV with the problems. The export is written to the security log, and a spreadsheet cannot take any cell for a formula. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Optional<String> badRows(String id, java.util.function.Function<RowFault, String> say) {
+    public Optional<String> badRows(String id, BiFunction<RowFault, ZoneId, String> say) {
         return find(id).map(row -> {
             ImportFile file = row.file();
             ImportCheck.Result result = check(row);
             log.record(user.required(), SecurityEvent.Kind.EXPORT, "bad-rows.csv " + row.fileHash());
-            StringBuilder out = new StringBuilder(ImportFile.line(
-                    java.util.stream.Stream.concat(
-                                    file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
-                            .toList(),
-                    true));
+            StringBuilder out = new StringBuilder(ImportFile.line(java.util.stream.Stream.concat(
+                            file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
+                    .toList()));
             for (RowFault fault : result.faults()) {
                 java.util.ArrayList<String> cells =
                         new java.util.ArrayList<>(file.rows().get(fault.row() - 1));
                 while (cells.size() < file.header().size()) {
                     cells.add("");
                 }
-                cells.addAll(List.of(String.valueOf(fault.row()), say.apply(fault), fault.suggestion()));
-                out.append(ImportFile.line(cells, true));
+                cells.addAll(List.of(String.valueOf(fault.row()), say.apply(fault, file.zone()), fault.suggestion()));
+                out.append(ImportFile.line(cells));
             }
             return out.toString();
         });
@@ -245,8 +255,16 @@ public class ImportingMovements {
 
     private DryRun dryRun(MovementImport row) {
         ImportCheck.Result result = check(row);
+        ImportFile file = row.file();
         return new DryRun(
-                row.id(), row.act(), row.fileHash(), row.file(), result.good().size(), result.faults());
+                row.id(),
+                row.act(),
+                row.fileHash(),
+                file,
+                result.good().size(),
+                result.faults(),
+                ImportPreview.of(
+                        row.act(), file, result.good(), rows.opened(user.required(), row.act(), result.good())));
     }
 
     private ImportCheck.Result check(MovementImport row) {
@@ -255,7 +273,13 @@ public class ImportingMovements {
                 user.required(),
                 row.act(),
                 file,
-                new ImportCheck(file, row.act(), clock.millis(), issued(), regions).check());
+                new ImportCheck(
+                                file,
+                                row.act(),
+                                clock.millis(),
+                                issued(),
+                                partners.of(user.required().organisation()))
+                        .check());
     }
 
     private ImportCheck.CodeTable issued() {

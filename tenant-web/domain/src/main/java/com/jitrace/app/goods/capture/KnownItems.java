@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.capture;
 
-import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -35,7 +35,7 @@ public class KnownItems {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String typed) {
-        return known(Code.read(SelectedItems.bare(typed)).flatMap(decoding::locate));
+        return known(LabelText.code(typed).flatMap(decoding::locate));
     }
 
     /** The item with this index in a batch, counted from 0. */

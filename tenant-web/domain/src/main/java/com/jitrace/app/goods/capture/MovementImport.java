@@ -3,6 +3,7 @@ package com.jitrace.app.goods.capture;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ public class MovementImport {
     private String fileHash;
     private String content;
     private String columnsChosen;
+    private String timeZone;
     private @Nullable String commitKey;
     private int items;
     private String submissions;
@@ -37,13 +39,15 @@ public class MovementImport {
         this.fileHash = fileHash;
         this.content = "";
         this.columnsChosen = "";
+        this.timeZone = "UTC";
         this.submissions = "";
         this.createdBy = createdBy;
         this.createdAt = now;
     }
 
     void keep(ImportFile file) {
-        content = file.text();
+        content = file.table().text();
+        timeZone = file.zone().getId();
         columnsChosen = file.columns().entrySet().stream()
                 .map(e -> e.getKey().name() + "=" + e.getValue())
                 .sorted()
@@ -58,7 +62,7 @@ public class MovementImport {
                 columns.put(ImportFile.Field.valueOf(parts[0]), Integer.valueOf(parts[1]));
             }
         }
-        return ImportFile.read(content).orElseThrow().with(columns);
+        return new ImportFile(com.jitrace.app.table.Table.parse(content), columns, ZoneId.of(timeZone));
     }
 
     void committed(String key, List<Long> rows, int itemCount, long now) {

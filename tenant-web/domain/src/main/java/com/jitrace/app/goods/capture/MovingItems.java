@@ -13,6 +13,7 @@ import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ import org.hibernate.Session;
 public class MovingItems {
     private static final String SHIP = "ship";
 
+    /** The clock of a till may be fast. */
+    private static final long TILL_AHEAD_MILLIS_MAX = 300_000;
+
     /** Acts that can move a unit with its contents; all others need the items themselves. */
     private static final Set<String> OF_UNITS = Set.of(SHIP, "receive");
 
@@ -39,6 +43,9 @@ public class MovingItems {
 
     @Inject
     private Lots lots;
+
+    @Inject
+    private Clock clock;
 
     @Inject
     private CheckingGoods checking;
@@ -127,7 +134,7 @@ public class MovingItems {
             return refused("", "capture.unknown-addressee");
         }
         SignedIn who = user.required();
-        ResolvedSelection gathered = gathering.gather(who.organisation(), selection);
+        ResolvedSelection gathered = gathering.inPortions(who.organisation(), selection);
         List<Recorded.Trouble> troubles = troubles(who, SHIP, where, gathered);
         if (troubles.isEmpty() && opened == Opened.ASK) {
             troubles = checking.torn(who.organisation(), gathered.shares()).stream()
@@ -168,11 +175,23 @@ public class MovingItems {
         return record(selection, "receive", where, (share, details) -> List.of(new Receive(share.goods(), details)));
     }
 
-    /** Records the sale of items to consumers; consumers see the city and the region. */
+    /** Records the sale of items, or of all in a unit, to consumers; consumers see the city and the region. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Recorded sell(Selection selection, PlaceInput where) {
+        return sell(selection, where, clock.millis());
+    }
+
+    /** The same for an earlier sale; {@code at} is in milliseconds since 1970. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Recorded sell(Selection selection, PlaceInput where, long at) {
+        long now = clock.millis();
+        if (at > now + TILL_AHEAD_MILLIS_MAX || !EventTime.isRecent(Math.min(at, now), now)) {
+            return refused("at", "capture.time-window");
+        }
         return record(
-                selection, "sell", Optional.of(where), (share, details) -> List.of(new Sell(share.goods(), details)));
+                gathering.asItems(user.required().organisation(), selection),
+                new Recording.Act("sell", Optional.of(where), Math.min(at, now)),
+                (share, details) -> List.of(new Sell(share.goods(), details)));
     }
 
     /** Takes back sold items, which can then be sold again. */
@@ -182,13 +201,15 @@ public class MovingItems {
     }
 
     private Recorded record(Selection selection, String act, Optional<PlaceInput> where, Recording.Kind kind) {
+        return record(gathering.inPortions(user.required().organisation(), selection), recording.now(act, where), kind);
+    }
+
+    private Recorded record(ResolvedSelection gathered, Recording.Act act, Recording.Kind kind) {
         SignedIn who = user.required();
-        ResolvedSelection gathered = gathering.gather(who.organisation(), selection);
-        List<Recorded.Trouble> troubles = troubles(who, act, where, gathered);
+        List<Recorded.Trouble> troubles = troubles(who, act.name(), act.where(), gathered);
         return troubles.isEmpty()
                 ? databases.of(
-                        who.organisation(),
-                        session -> recording.write(session, who, recording.now(act, where), gathered.shares(), kind))
+                        who.organisation(), session -> recording.write(session, who, act, gathered.shares(), kind))
                 : new Recorded.NotRecorded(troubles);
     }
 

@@ -44,6 +44,13 @@ final class PackedGoods {
         return refs;
     }
 
+    Pieces pieces(String unit) {
+        return Pieces.of(certified(unit).stream()
+                        .map(row -> new Pieces.Stretch(row.ref(), row.run().span()))
+                        .toList())
+                .or(Pieces.ofItems(items(unit)));
+    }
+
     int count(String unit) {
         return certified(unit).stream().mapToInt(row -> row.run().count()).sum()
                 + items(unit).stream().mapToInt(some -> some.ranges().count()).sum();

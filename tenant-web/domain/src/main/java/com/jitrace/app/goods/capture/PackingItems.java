@@ -130,6 +130,9 @@ public class PackingItems {
         List<Recorded.Trouble> troubles = unreleased.isEmpty()
                 ? checking.troubles(who, step)
                 : checking.troubles(who, CheckingGoods.Step.of(RELEASE, where, unreleased));
+        if (troubles.isEmpty() && known.isEmpty() && label.isPresent() && isInUse(who, label.get())) {
+            return not(label.get().value(), "capture.sscc-in-use");
+        }
         return troubles.isEmpty()
                 ? databases.of(who.organisation(), session -> {
                     if (!unreleased.isEmpty()) {
@@ -143,6 +146,14 @@ public class PackingItems {
                     return write(session, who, step, label);
                 })
                 : new NotPacked(troubles);
+    }
+
+    private boolean isInUse(SignedIn who, Sscc label) {
+        return databases.of(who.organisation(), session -> labels.isRecent(session, label))
+                && gathering
+                        .gather(who.organisation(), new Selection.OfUnit(label.value()))
+                        .troubles()
+                        .isEmpty();
     }
 
     private static String code(String sscc) {

@@ -38,6 +38,13 @@ final class Pieces {
         return of(List.of(new Stretch(ref, new Run.Span(first, last))));
     }
 
+    static Pieces ofItems(List<BatchItems> items) {
+        return of(items.stream()
+                .flatMap(some -> some.ranges().ranges().stream()
+                        .map(range -> new Stretch(some.batch(), new Run.Span(range.first(), range.last()))))
+                .toList());
+    }
+
     Pieces and(Pieces other) {
         return with(other, BitSet::and);
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -44,10 +45,9 @@ class ReadingScans {
         List<String> there = typed.stream().filter(text -> !text.isBlank()).toList();
         Map<String, Code> codes = there.stream()
                 .distinct()
-                .filter(text -> Code.read(SelectedItems.bare(text)).isPresent())
+                .filter(text -> LabelText.code(text).isPresent())
                 .collect(Collectors.toMap(
-                        text -> text,
-                        text -> Code.read(SelectedItems.bare(text)).orElseThrow()));
+                        text -> text, text -> LabelText.code(text).orElseThrow()));
         Map<Code, IssuedItem> located = familiar.locate(self, codes.values());
         Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
         return there.stream()

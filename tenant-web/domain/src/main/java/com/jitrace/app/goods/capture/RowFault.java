@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.goods.code.LabelText;
+import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -47,6 +49,11 @@ public record RowFault(
 
     /** Key of its text. */
     public String textKey() {
+        if (problem == Kind.CODE_MISTYPED
+                && LabelText.onOtherKeyboards(value).stream()
+                        .anyMatch(code -> code.value().equals(suggestion))) {
+            return "capture.keyboard";
+        }
         return trouble.map(Recorded.Trouble::code).orElse("movements.fault." + problem.name());
     }
 
@@ -59,8 +66,8 @@ public record RowFault(
                 .orElse(problem.name());
     }
 
-    /** The arguments of the text: the cell, the number of things, the other party or unit, and the remedy. */
-    public Object[] words(UnaryOperator<String> party) {
+    /** The arguments of the text: the cell, the number of things, the other party or unit, and the remedy; or the file's time zone. */
+    public Object[] words(UnaryOperator<String> party, ZoneId zone) {
         return trouble.flatMap(Recorded.Trouble::hindrance)
                 .map(hindrance -> new Object[] {
                     value,
@@ -68,6 +75,6 @@ public record RowFault(
                     hindrance.why() == Obstacle.UNDER_WAY ? party.apply(hindrance.other()) : hindrance.other(),
                     hindrance.remedy()
                 })
-                .orElse(new Object[0]);
+                .orElse(new Object[] {zone.getId()});
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -13,13 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The items of a selection, grouped by the brand that issued them. */
 final class SelectedItems {
-    private static final Pattern LINK = Pattern.compile("https?://[^/]+/(?:01/[0-9]{14}/21|c)/([^/?#]+)/?.*");
 
+    private static final int KEYBOARD_HINTS_MAX = 20;
     private static final Pattern UNIT = Pattern.compile("[0-9a-fA-F]{32}");
 
     /** One brand's share of the selection. */
@@ -62,11 +62,11 @@ final class SelectedItems {
                 units.add(text.trim());
                 continue;
             }
-            Optional<Code> code = Code.read(bare(text));
+            Optional<Code> code = LabelText.code(text);
             code.ifPresentOrElse(
                     read::add,
                     () -> troubles.add(new Recorded.Trouble(
-                            text, Sscc.isMeant(text) ? "capture.sscc-check" : "capture.mistyped")));
+                            text, Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, familiar))));
         }
         Map<Code, IssuedItem> located = familiar.locate(self, read);
         for (Code code : read) {
@@ -95,10 +95,10 @@ final class SelectedItems {
         return units;
     }
 
-    /** The code in a link, or the text itself. */
-    static String bare(String text) {
-        Matcher link = LINK.matcher(text.trim());
-        return link.matches() ? link.group(1) : text;
+    private String mistyped(String text, OrganisationId self, VisibleCodes familiar) {
+        boolean keyboard = troubles.size() < KEYBOARD_HINTS_MAX
+                && !familiar.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
+        return keyboard ? "capture.keyboard" : "capture.mistyped";
     }
 
     private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodes familiar) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.Arrays;
@@ -30,7 +31,14 @@ public sealed interface Selection {
         }
 
         private static boolean isOne(String part) {
-            return Sscc.isMeant(part) || part.replaceAll("\\s", "").length() <= CODE_CHARACTERS;
+            // of several labels in a line, none may be taken for a lot or a query of the first
+            long labels = Arrays.stream(part.trim().split("\\s+"))
+                    .filter(word -> LabelText.of(word).serial().length() == CODE_CHARACTERS || Sscc.isMeant(word))
+                    .count();
+            return (labels <= 1
+                            && (Sscc.isMeant(part)
+                                    || LabelText.of(part).serial().length() == CODE_CHARACTERS))
+                    || part.replaceAll("\\s", "").length() <= CODE_CHARACTERS;
         }
     }
 

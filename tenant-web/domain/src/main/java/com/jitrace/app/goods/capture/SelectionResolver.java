@@ -28,6 +28,9 @@ import java.util.stream.Collectors;
 public class SelectionResolver {
     private static final int ON_THE_WAY_MAX = 200;
 
+    /** So many ranges fit into the bytes of an entry also with the longest numbers. */
+    private static final int PORTION_RANGES_MAX = 1_500;
+
     /** The contents of a unit: the batches of its items, and the number of items. */
     private record Content(String unit, Set<String> refs, int count) {}
 
@@ -52,15 +55,67 @@ public class SelectionResolver {
     }
 
     ResolvedSelection gather(OrganisationId self, Selection selection) {
-        return selection instanceof Selection.OfUnit unit ? units(self, List.of(unit.unit())) : loose(self, selection);
+        return selection instanceof Selection.OfUnit unit
+                ? units(self, List.of(unit.unit()))
+                : loose(self, selection, false);
     }
 
-    private ResolvedSelection loose(OrganisationId self, Selection selection) {
+    /** The same for acts that may take several entries, so that any list of codes fits, however scattered. */
+    ResolvedSelection inPortions(OrganisationId self, Selection selection) {
+        return selection instanceof Selection.Codes ? loose(self, selection, true) : gather(self, selection);
+    }
+
+    /** The same with the items of units in place of the units, each item once. */
+    ResolvedSelection asItems(OrganisationId self, Selection selection) {
+        ResolvedSelection named = inPortions(self, selection);
+        List<BrandShare> shares = new ArrayList<>();
+        Pieces taken = Pieces.NONE;
+        for (BrandShare share : named.shares()) {
+            Pieces more = pieces(self, share).without(taken);
+            shares.addAll(portions(share, more));
+            taken = taken.or(more);
+        }
+        return new ResolvedSelection(shares, named.troubles());
+    }
+
+    /** The items of a unit in its place; the unit itself when one entry cannot name them. */
+    BrandShare opened(OrganisationId self, BrandShare unit) {
+        List<BrandShare> items = portions(unit, pieces(self, unit));
+        return items.size() == 1 ? items.getFirst() : unit;
+    }
+
+    private Pieces pieces(OrganisationId self, BrandShare share) {
+        return share.goods() instanceof Goods.OfUnit unit
+                ? databases.of(
+                        self,
+                        session -> new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX))
+                                .pieces(unit.unit()))
+                : Pieces.ofItems(share.items());
+    }
+
+    private static List<BrandShare> portions(BrandShare share, Pieces pieces) {
+        return portions(share.party(), share.own(), share.products(), pieces);
+    }
+
+    private static List<BrandShare> portions(Party party, boolean own, Set<String> products, Pieces pieces) {
+        List<Pieces.Stretch> all = pieces.stretches();
+        List<BrandShare> portions = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += PORTION_RANGES_MAX) {
+            Pieces some = Pieces.of(all.subList(from, Math.min(all.size(), from + PORTION_RANGES_MAX)));
+            portions.add(new BrandShare(party, own, new Goods.Loose(some.items()), products, some.count()));
+        }
+        return portions;
+    }
+
+    private ResolvedSelection loose(OrganisationId self, Selection selection, boolean divisible) {
         SelectedItems selected = SelectedItems.of(selection, self, familiar);
         List<Recorded.Trouble> troubles = new ArrayList<>(selected.troubles());
         List<BrandShare> shares = new ArrayList<>();
         selected.byBrand().forEach((brand, share) -> {
-            if (fitsIntoOneEntry(share.items(), share.count())) {
+            if (divisible) {
+                shares.addAll(portions(
+                        party(self, brand), brand.equals(self), share.products(), Pieces.ofItems(share.items())));
+            } else if (fitsIntoOneEntry(share.items(), share.count())) {
                 shares.add(new BrandShare(
                         party(self, brand),
                         brand.equals(self),

@@ -1,15 +1,11 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.goods.code.LabelText;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The number on a logistic unit's label: 18 digits, the last a check digit (GS1 General Specifications 7.9.1). */
 public record Sscc(String value) {
     static final int DIGITS = 18;
-
-    /** GS1 Digital Link with the key (00), under any host and path. */
-    private static final Pattern LINK = Pattern.compile("https?://[^?#]+/00/([0-9]{18})(?:[/?#].*)?");
 
     public Sscc {
         if (!fits(value)) {
@@ -38,10 +34,7 @@ public record Sscc(String value) {
     }
 
     private static Optional<String> digits(String typed) {
-        Matcher link = LINK.matcher(typed.trim());
-        String tidy = link.matches() ? link.group(1) : typed.replaceAll("[\\s()\\-]", "");
-        String digits = tidy.length() == DIGITS + 2 && tidy.startsWith("00") ? tidy.substring(2) : tidy;
-        return digits.matches("[0-9]{" + DIGITS + "}") ? Optional.of(digits) : Optional.empty();
+        return Optional.of(LabelText.of(typed).sscc()).filter(digits -> !digits.isEmpty());
     }
 
     private static boolean fits(String digits) {

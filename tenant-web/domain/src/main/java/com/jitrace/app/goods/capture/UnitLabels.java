@@ -9,6 +9,7 @@ import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,14 @@ public class UnitLabels {
     /** The SSCC on a unit's label, if this organisation knows it. */
     public Optional<String> sscc(Session session, String unit) {
         return Optional.ofNullable(session.find(UnitLabel.class, unit)).map(UnitLabel::sscc);
+    }
+
+    /** Whether a unit got this number within the year for which GS1 forbids to use it again. */
+    boolean isRecent(Session session, Sscc sscc) {
+        return unit(session, sscc.value())
+                .filter(unit -> session.find(UnitLabel.class, unit).createdAt()
+                        > clock.millis() - Duration.ofDays(365).toMillis())
+                .isPresent();
     }
 
     void keep(Session session, String unit, Sscc sscc) {

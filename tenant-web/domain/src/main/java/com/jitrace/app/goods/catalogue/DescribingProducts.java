@@ -11,6 +11,8 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,8 +37,13 @@ public class DescribingProducts {
      *
      * @param outboxId row in the brand's outbox; 0 when nothing was new
      * @param products how many are new or changed
+     * @param notes how a file was read
      */
-    public record Described(long outboxId, int products) implements Import {}
+    public record Described(long outboxId, int products, List<Sentence> notes) implements Import {
+        Described(long outboxId, int products) {
+            this(outboxId, products, List.of());
+        }
+    }
 
     /** Nothing was stored; every problem is listed. */
     public record Faulty(List<RowProblem> problems) implements Import {
@@ -72,14 +79,30 @@ public class DescribingProducts {
         this.user = user;
     }
 
-    /** Checks a catalogue file; writes nothing. */
-    public List<RowProblem> dryRun(String csv) {
-        return read(csv).problems();
+    /** Checks a catalogue file and counts its products; writes nothing. */
+    public Import dryRun(byte[] file) {
+        CatalogueFile.Content content = read(file);
+        return content.problems().isEmpty()
+                ? new Described(0, content.rows().size(), content.notes())
+                : new Faulty(content.problems());
+    }
+
+    /** The published data of the signed-in brand's product with this GTIN. */
+    public Optional<ProductData> published(String gtin) {
+        return Gtin.read(gtin)
+                .flatMap(read -> databases.of(
+                        user.required().organisation(),
+                        session -> Versions.product(session, read).map(Product::sheet)));
+    }
+
+    /** Imports a catalogue whose encoding is known. */
+    public Import take(String csv) {
+        return take(csv.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Imports a catalogue file. */
-    public Import take(String csv) {
-        CatalogueFile.Content content = read(csv);
+    public Import take(byte[] file) {
+        CatalogueFile.Content content = read(file);
         if (!content.problems().isEmpty()) {
             return new Faulty(content.problems());
         }
@@ -94,7 +117,8 @@ public class DescribingProducts {
                         .orElse(row.sheet());
                 versions.next(session, row.gtin(), sheet).ifPresent(changes::add);
             }
-            return send(session, who, party, changes);
+            Described sent = send(session, who, party, changes);
+            return new Described(sent.outboxId(), sent.products(), content.notes());
         });
     }
 
@@ -202,19 +226,14 @@ public class DescribingProducts {
         return databases.of(user.required().organisation(), session -> Versions.of(session, product));
     }
 
-    private CatalogueFile.Content read(String csv) {
-        if (csv.getBytes(StandardCharsets.UTF_8).length > CatalogueFile.BYTES_MAX) {
-            return new CatalogueFile.Content(
-                    List.of(),
-                    List.of(RowProblem.of(0, "", "", "import.too-large", String.valueOf(CatalogueFile.BYTES_MAX))));
-        }
-        return ownOnly(CatalogueFile.read(csv, packs::problems));
+    private CatalogueFile.Content read(byte[] file) {
+        return ownOnly(TableSlots.SLOTS.work(() -> CatalogueFile.read(file, packs::problems, packs::canonical)));
     }
 
     private CatalogueFile.Content ownOnly(CatalogueFile.Content content) {
         List<RowProblem> problems = new ArrayList<>(content.problems());
         content.rows().forEach(row -> foreign(row.number(), row.gtin()).ifPresent(problems::add));
-        return new CatalogueFile.Content(content.rows(), problems);
+        return new CatalogueFile.Content(content.rows(), problems, content.notes());
     }
 
     /** The operators have verified the GS1 prefixes of each brand. A GTIN outside them belongs to another company. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.text.Spelling;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,9 +14,9 @@ public record Gtin(String value) {
         }
     }
 
-    /** Reads a GTIN of 8, 12, 13 or 14 digits; empty when the text is none. */
+    /** Reads a GTIN of 8, 12, 13 or 14 digits, also grouped or as spreadsheets write numbers; empty when the text is none. */
     public static Optional<Gtin> read(String typed) {
-        String digits = typed.trim();
+        String digits = Spelling.plain(typed).replaceAll("^'|^\\(01\\)|[.,]0{1,2}$|[\\s-]", "");
         if (!DIGITS.matcher(digits).matches()) {
             return Optional.empty();
         }

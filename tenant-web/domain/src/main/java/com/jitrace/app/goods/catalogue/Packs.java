@@ -3,6 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.Problem;
+import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ProductCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -53,7 +54,26 @@ public class Packs {
                 .filter(pack -> problem.column().startsWith(pack.id() + "."))
                 .findFirst()
                 .map(pack -> PackTexts.of(pack, language)
-                        .problem(new Problem(problem.column(), problem.code(), problem.arguments())));
+                                .problem(new Problem(problem.column(), problem.code(), problem.arguments()))
+                        + attribute(pack, problem.column())
+                                .filter(one -> problem.code().equals(Problem.NOT_A_CHOICE))
+                                .map(one -> " (" + String.join(", ", AttributeValues.choices(one)) + ")")
+                                .orElse(""));
+    }
+
+    /** The canonical text of a value in a file's column {@code pack.attribute}. */
+    String canonical(String column, String typed) {
+        return all.stream()
+                .flatMap(pack ->
+                        attribute(pack, column).map(one -> AttributeValues.canonical(pack, one, typed)).stream())
+                .findFirst()
+                .orElse(typed);
+    }
+
+    private static Optional<ProductAttribute> attribute(IndustryPack pack, String column) {
+        return pack.attributes().stream()
+                .filter(one -> column.equals(pack.id() + "." + one.id()))
+                .findFirst();
     }
 
     private List<Problem> ofPack(String id, Map<String, String> values) {

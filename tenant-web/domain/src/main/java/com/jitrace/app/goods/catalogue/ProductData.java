@@ -160,13 +160,13 @@ public record ProductData(
     /**
      * This version, read from a catalogue file, with everything of another one for which the file has no column.
      *
-     * @param columns of the file, as its header writes them
+     * @param columns those of the file that have a value
      */
     ProductData withTheRestOf(ProductData other, Set<String> columns) {
         Map<String, String> all = new TreeMap<>(other.attributes);
         all.keySet().removeAll(columns);
         all.putAll(attributes);
-        boolean described = columns.stream().anyMatch("description"::equalsIgnoreCase);
+        boolean described = columns.contains("description");
         return new ProductData(
                 name,
                 described ? description : other.description,

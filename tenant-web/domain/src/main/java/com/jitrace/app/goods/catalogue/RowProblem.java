@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A problem in an uploaded file.
  *
- * @param row line of the data, the first below the header is 1; 0 = the file as a whole
+ * @param row as a spreadsheet shows it; 0 = the file as a whole
  * @param column name of the column, or ""
  * @param value the faulty value, shortened to 80 characters
  * @param code key of the text that says what to do

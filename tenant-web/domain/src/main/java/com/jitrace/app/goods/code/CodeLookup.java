@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Finds the item of a code and opens its commitment. Only batches on the chain are considered. */
@@ -86,9 +87,14 @@ public class CodeLookup {
         return found;
     }
 
-    /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, as suggestions. */
+    /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */
     public List<Code> nearest(String mistyped) {
-        return locate(Code.near(mistyped)).values().stream()
+        return locate(Stream.concat(
+                                Code.near(LabelText.of(mistyped).serial()).stream(),
+                                LabelText.onOtherKeyboards(mistyped).stream())
+                        .toList())
+                .values()
+                .stream()
                 .map(IssuedItem::code)
                 .toList();
     }

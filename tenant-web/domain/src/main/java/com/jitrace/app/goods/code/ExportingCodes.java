@@ -61,10 +61,11 @@ public class ExportingCodes implements Decidable {
     /**
      * Requests the codes of items first…last of a batch that is on the chain.
      *
-     * @param format "csv", a list with the hidden codes; "print", the same without them, for a printer; or labels as "svg", "pdf" or "zpl"
+     * @param named the format: "csv", a list with the hidden codes; "print", the same without them, for a printer; or labels as "svg", "pdf" or "zpl"
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Asking ask(String ref, String format, int first, int last) {
+    public Asking ask(String ref, String named, int first, int last) {
+        String format = named.toLowerCase(Locale.ROOT);
         SignedIn who = user.required();
         if (!FORMATS.contains(format)) {
             return new NotAsked("export.format", "");

@@ -26,7 +26,7 @@ record Redrawn(byte[] jpeg, int width, int height) {
     static final int UPLOAD_BYTES_MAX = 8 << 20;
 
     /** Largest JPEG or PNG upload, as mobile phones take them. */
-    static final long PIXELS_MAX = 50_000_000;
+    static final long PIXELS_MAX = 100_000_000;
 
     /** Largest upload whose decoder has all of it in memory or needs many seconds: progressive JPEG and WebP. */
     static final long SLOW_PIXELS_MAX = 30_000_000;

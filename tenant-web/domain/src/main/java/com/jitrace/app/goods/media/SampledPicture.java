@@ -1,6 +1,12 @@
 package com.jitrace.app.goods.media;
 
+import java.awt.Transparency;
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_ColorSpace;
 import java.awt.image.BufferedImage;
+import java.awt.image.ComponentColorModel;
+import java.awt.image.DataBuffer;
+import java.awt.image.WritableRaster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Iterator;
@@ -39,10 +45,41 @@ final class SampledPicture {
             int step = step(width, height, bytesPerPixel(reader));
             ImageReadParam some = reader.getDefaultReadParam();
             some.setSourceSubsampling(step, step, 0, 0);
-            return Optional.of(reader.read(0, some));
+            return Optional.of(withInks(reader.read(0, some)));
         } finally {
             reader.dispose();
         }
+    }
+
+    /** CMYK without a profile, mixed as browsers do. The JDK takes the inks for linear light, which washes the colours out. */
+    private static BufferedImage withInks(BufferedImage picture) {
+        ColorSpace space = picture.getColorModel().getColorSpace();
+        if (space.getType() != ColorSpace.TYPE_CMYK || space instanceof ICC_ColorSpace) {
+            return picture;
+        }
+        WritableRaster pixels = picture.getRaster();
+        int[] row = new int[4 * pixels.getWidth()];
+        for (int y = 0; y < pixels.getHeight(); y++) {
+            pixels.getPixels(0, y, pixels.getWidth(), 1, row);
+            for (int at = 0; at < row.length; at += 4) {
+                for (int ink = at; ink < at + 3; ink++) {
+                    row[ink] = (255 - row[ink]) * (255 - row[at + 3]) / 255;
+                }
+                row[at + 3] = 255;
+            }
+            pixels.setPixels(0, y, pixels.getWidth(), 1, row);
+        }
+        // in the same memory: black has become an opaque alpha
+        return new BufferedImage(
+                new ComponentColorModel(
+                        ColorSpace.getInstance(ColorSpace.CS_sRGB),
+                        true,
+                        false,
+                        Transparency.TRANSLUCENT,
+                        DataBuffer.TYPE_BYTE),
+                pixels,
+                false,
+                null);
     }
 
     private static int bytesPerPixel(ImageReader reader) throws IOException {

@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.search;
 
 import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.text.Normalizer;
 import java.util.Locale;
@@ -10,9 +11,6 @@ import java.util.regex.Pattern;
 
 /** What a scanned or typed text may name. */
 record SearchText(String text) {
-    /** In a link, in an element string with brackets, or in one as a scanner sends it. */
-    private static final Pattern SERIAL =
-            Pattern.compile("(?:/21/|/c/|\\(21\\)|^(?:][A-Za-z][0-9])?01[0-9]{14}21)([0-9A-Za-z]{20})");
 
     private static final Pattern NUMBERED = Pattern.compile("(?i)([0-9A-Z]{5})(/| +(?:no\\.? *)?)([0-9]{1,7})");
     private static final int REF_CHARACTERS = 5;
@@ -23,8 +21,7 @@ record SearchText(String text) {
 
     /** The part that is meant as an item's code. */
     String code() {
-        Matcher serial = SERIAL.matcher(text);
-        return serial.find() ? serial.group(1) : text;
+        return LabelText.of(text).serial();
     }
 
     /** An item by batch and number: "7F3KQ 12" counts from 1 as pages do, "7F3KQ/11" from 0 as the chain does. */

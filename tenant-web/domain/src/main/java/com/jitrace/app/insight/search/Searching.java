@@ -50,7 +50,7 @@ public class Searching {
         if (text.text().length() < CHARACTERS_MIN) {
             return List.of();
         }
-        Optional<Sscc> sscc = Sscc.read(text.text().replaceFirst("^][A-Za-z][0-9]", ""));
+        Optional<Sscc> sscc = Sscc.read(text.text());
         Optional<Code> code = Code.read(text.code());
         if (sscc.isEmpty() && code.isPresent()) {
             // the answer is the same whether the code exists or not; its page says what this organisation knows

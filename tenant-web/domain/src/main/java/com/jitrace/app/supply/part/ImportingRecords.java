@@ -14,7 +14,10 @@ import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.RecordFault.Kind;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,8 +45,18 @@ public class ImportingRecords {
      * What the file contains; nothing is written yet.
      *
      * @param good rows that can be written, including those with deviations
+     * @param lines for each row, the number that a spreadsheet shows
+     * @param notes how the file was read
      */
-    public record DryRun(String id, String product, String fileHash, int rows, int good, List<RecordFault> faults)
+    public record DryRun(
+            String id,
+            String product,
+            String fileHash,
+            int rows,
+            int good,
+            List<RecordFault> faults,
+            List<Integer> lines,
+            List<Sentence> notes)
             implements Outcome {}
 
     /**
@@ -54,8 +67,12 @@ public class ImportingRecords {
     public record Receipt(String id, String fileHash, String job, int done, List<Long> submissions)
             implements Outcome {}
 
-    /** @param code key of the text that says what to do */
-    public record NotTaken(String code) implements Outcome {}
+    /** @param why says what to do */
+    public record NotTaken(String code, Sentence why) implements Outcome {
+        public NotTaken(String code) {
+            this(code, Sentence.of(code));
+        }
+    }
 
     /** How to write the rows: without those that have faults, with those that deviate, and where the parts were made. */
     public record Wish(boolean leaveOut, boolean withDeviations, Optional<PlaceInput> where) {
@@ -119,12 +136,14 @@ public class ImportingRecords {
     }
 
     private Outcome read(SignedIn who, byte[] bytes) {
-        Optional<RecordFile> file = RecordFile.read(bytes);
-        if (file.isEmpty()) {
-            return new NotTaken("part.no-file");
+        RecordFile file;
+        try {
+            file = RecordFile.read(bytes);
+        } catch (UnreadableTable e) {
+            return new NotTaken("part.no-file", e.why());
         }
-        Map<Code, IssuedItem> located = commissioning.locate(who.organisation(), CheckingFile.codes(file.get()));
-        Optional<IssuedItem> first = CheckingFile.codes(file.get()).stream()
+        Map<Code, IssuedItem> located = commissioning.locate(who.organisation(), CheckingFile.codes(file));
+        Optional<IssuedItem> first = CheckingFile.codes(file).stream()
                 .flatMap(code -> Optional.ofNullable(located.get(code)).stream())
                 .findFirst();
         if (first.isEmpty()) {
@@ -134,7 +153,7 @@ public class ImportingRecords {
                 OrganisationId.random(chance).value(),
                 first.get().productId(),
                 Hash.over(bytes).hex(),
-                file.get(),
+                file,
                 who.accountId(),
                 clock.millis());
         databases.of(who.organisation(), session -> {
@@ -204,13 +223,16 @@ public class ImportingRecords {
 
     private DryRun dryRun(SignedIn who, PartImport row) {
         CheckingFile.Result result = checkWithRegistered(who, row);
+        Table table = row.file().table();
         return new DryRun(
                 row.id(),
                 row.productId(),
                 row.fileHash(),
-                row.file().rows().size(),
+                table.rows().size(),
                 result.good().size(),
-                result.faults());
+                result.faults(),
+                table.lines(),
+                table.notes());
     }
 
     /** The check, with an additional fault for every row whose part has a record already. */

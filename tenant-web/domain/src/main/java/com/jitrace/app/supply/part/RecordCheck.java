@@ -43,7 +43,7 @@ final class RecordCheck {
     }
 
     Result check(String subject, Typed typed) {
-        Measured measured = measured(typed.values());
+        Measured measured = measured(TypedValues.asSpecified(specification, typed.values()));
         if (typed.serial().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
             fault("serial", typed.serial(), Kind.SERIAL_LONG);
         }
@@ -74,6 +74,8 @@ final class RecordCheck {
                 fault(name, cell.text(), Kind.UNKNOWN_CHARACTERISTIC);
             } else if (!readable) {
                 fault(name, cell.text(), Kind.VALUE_FORM);
+            } else if (TypedValues.isAmbiguous(specification, name, cell)) {
+                fault(name, cell.text(), Kind.NUMBER_AMBIGUOUS);
             } else {
                 values.put(name, new Measured.Value(cell.text().strip(), cell.unit()));
             }

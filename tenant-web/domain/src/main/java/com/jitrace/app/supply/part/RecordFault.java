@@ -24,6 +24,7 @@ public record RecordFault(int row, String subject, String value, Kind kind, Stri
         REGISTERED_ALREADY,
         UNKNOWN_CHARACTERISTIC,
         VALUE_FORM,
+        NUMBER_AMBIGUOUS,
         SERIAL_LONG,
         CERTIFICATE_FORM,
         MISSING,

@@ -1,110 +1,111 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.table.Spreadsheet;
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Spelling;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVPrinter;
-import org.apache.commons.csv.CSVRecord;
 
 /**
- * A table of records with a header, from CSV (RFC 4180, UTF-8) or a workbook. Its columns are {@code code}, {@code serial}, {@code certificate}, and
- * one for each characteristic by its name; the unit of a number follows the name: {@code length [mm]}.
+ * A table of records. Its columns are {@code code}, {@code serial}, {@code certificate}, and one for each characteristic by its name; the unit
+ * of a number follows the name: {@code length [mm]}.
  */
-record RecordFile(List<String> header, List<List<String>> rows) {
+record RecordFile(Table table) {
     static final int ROWS_MAX = 10_000;
     static final int BYTES_MAX = 4 * 1024 * 1024;
-    static final int COLUMNS_MAX = 3 + Specification.CHARACTERISTICS_MAX;
+
+    /** The columns that a list of codes has beside the code. */
+    static final Set<String> OF_CODE_LISTS = Set.of("item", "gtin", "digital_link");
+
+    static final int COLUMNS_MAX = 3 + OF_CODE_LISTS.size() + Specification.CHARACTERISTICS_MAX;
 
     /** Longest header of a column: a characteristic's name and unit, with room for spaces. */
     static final int HEADER_CHARACTERS_MAX = 200;
 
-    private static final CSVFormat FORMAT =
-            CSVFormat.RFC4180.builder().setIgnoreEmptyLines(true).setTrim(true).get();
+    private static final List<String> FIELDS = List.of("code", "serial", "certificate");
+    private static final Map<String, String> SYNONYMS =
+            Map.of("编码", "code", "codigo", "code", "codice", "code", "序列号", "serial", "证书", "certificate");
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?\\S)\\s*\\[(.+)]");
+    private static final TableKind KIND = new TableKind(
+            BYTES_MAX,
+            ROWS_MAX,
+            COLUMNS_MAX,
+            name -> FIELDS.contains(Spelling.fold(name)) || SYNONYMS.containsKey(Spelling.fold(name)),
+            cell -> cell.chars().anyMatch(Character::isDigit)
+                    && LabelText.code(cell).isPresent());
 
-    RecordFile {
-        header = List.copyOf(header);
-        rows = List.copyOf(rows);
-    }
-
-    /** Empty when the file is neither, exceeds a limit, or has no header or no row. */
-    static Optional<RecordFile> read(byte[] bytes) {
-        if (bytes.length > BYTES_MAX) {
-            return Optional.empty();
+    static RecordFile read(byte[] bytes) throws UnreadableTable {
+        Table table = KIND.read(bytes);
+        List<String> names = names(table.header());
+        if (!names.contains("code")) {
+            throw new UnreadableTable("import.column-missing", "code");
+        } else if (table.rows().isEmpty()) {
+            throw new UnreadableTable("table.empty");
         }
-        Optional<List<List<String>>> table = Spreadsheet.looksLike(bytes)
-                ? Spreadsheet.read(bytes, ROWS_MAX + 1, COLUMNS_MAX)
-                : csv(new String(bytes, StandardCharsets.UTF_8));
-        return table.filter(rows -> rows.size() > 1 && isHeader(rows.get(0)))
-                .map(rows -> new RecordFile(names(rows.get(0)), rows.subList(1, rows.size())));
+        for (int column = 0; column < names.size(); column++) {
+            String name = names.get(column);
+            if (name.length() > HEADER_CHARACTERS_MAX) {
+                throw new UnreadableTable("table.long-header", column + 1, HEADER_CHARACTERS_MAX);
+            }
+            for (int other = 0; other < column && !name.isEmpty(); other++) {
+                if (withoutUnit(names.get(other)).equals(withoutUnit(name))) {
+                    throw new UnreadableTable("table.column-twice", table.name(other), table.name(column));
+                }
+            }
+        }
+        IntPredicate named = column -> !names.get(column).isEmpty();
+        table.refuseErrors(named);
+        return new RecordFile(new Table(names, table.rows(), table.lines(), table.notes(named)));
     }
 
-    private static boolean isHeader(List<String> row) {
-        return row.stream().allMatch(name -> name.length() <= HEADER_CHARACTERS_MAX)
-                && names(row).contains("code");
-    }
-
+    /** Other words count only in a file without "code", since they may be the names of characteristics. */
     private static List<String> names(List<String> header) {
+        boolean english = header.stream().anyMatch("code"::equalsIgnoreCase);
+        // a brand's export calls the code "serial", as GS1 does
+        Map<String, String> others =
+                english ? Map.of() : header.contains("digital_link") ? Map.of("serial", "code") : SYNONYMS;
         return header.stream()
-                .map(String::strip)
-                .map(name -> List.of("code", "serial", "certificate").contains(name.toLowerCase(Locale.ROOT))
-                        ? name.toLowerCase(Locale.ROOT)
-                        : name)
+                .map(name -> others.getOrDefault(
+                        Spelling.fold(name),
+                        FIELDS.stream()
+                                .filter(name::equalsIgnoreCase)
+                                .findFirst()
+                                .orElse(name)))
                 .toList();
+    }
+
+    private static String withoutUnit(String name) {
+        Matcher unit = WITH_UNIT.matcher(name);
+        return unit.matches() ? unit.group(1) : name;
     }
 
     /** Reads a text written by {@link #text}. */
     static RecordFile parse(String text) {
-        List<List<String>> table = csv(text).orElseThrow();
-        return new RecordFile(table.get(0), table.subList(1, table.size()));
+        return new RecordFile(Table.parse(text));
     }
 
-    private static Optional<List<List<String>>> csv(String text) {
-        String tidy = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        List<List<String>> rows = new ArrayList<>();
-        try (CSVParser parser = CSVParser.parse(new StringReader(tidy), FORMAT)) {
-            for (CSVRecord line : parser) {
-                if (rows.size() > ROWS_MAX || line.size() > COLUMNS_MAX) {
-                    return Optional.empty();
-                }
-                rows.add(line.toList());
-            }
-            return Optional.of(rows);
-        } catch (IOException | UncheckedIOException | IllegalStateException e) {
-            return Optional.empty(); // for example an open quote; the caller explains the expected format
-        }
-    }
-
-    /** The table as CSV, whatever its original format. */
     String text() {
-        StringWriter out = new StringWriter();
-        try (CSVPrinter printer = new CSVPrinter(out, FORMAT)) {
-            printer.printRecord(header);
-            for (List<String> row : rows) {
-                printer.printRecord(row);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("a string takes everything", e);
-        }
-        return out.toString();
+        return table.text();
     }
 
-    /** Whether the row has no more cells than the header; workbooks leave out empty cells at the end. */
+    List<String> header() {
+        return table.header();
+    }
+
+    List<List<String>> rows() {
+        return table.rows();
+    }
+
+    /** Whether the row has no more cells than the header. */
     boolean isWhole(List<String> row) {
-        return row.size() <= header.size();
+        return row.size() <= header().size();
     }
 
     String code(List<String> row) {
@@ -113,23 +114,19 @@ record RecordFile(List<String> header, List<List<String>> rows) {
 
     RecordCheck.Typed typed(List<String> row) {
         Map<String, RecordCheck.Cell> values = new LinkedHashMap<>();
-        for (int i = 0; i < header.size(); i++) {
-            String name = header.get(i);
-            if (!name.isEmpty() && !List.of("code", "serial", "certificate").contains(name)) {
+        for (int i = 0; i < header().size(); i++) {
+            String name = header().get(i);
+            if (!name.isEmpty() && !FIELDS.contains(name)) {
                 Matcher unit = WITH_UNIT.matcher(name);
                 boolean has = unit.matches();
-                values.put(has ? unit.group(1) : name, new RecordCheck.Cell(at(row, i), has ? unit.group(2) : ""));
+                values.put(
+                        has ? unit.group(1) : name, new RecordCheck.Cell(Table.cell(row, i), has ? unit.group(2) : ""));
             }
         }
         return new RecordCheck.Typed(cell(row, "serial"), cell(row, "certificate"), values);
     }
 
     private String cell(List<String> row, String column) {
-        int at = header.indexOf(column);
-        return at < 0 ? "" : at(row, at);
-    }
-
-    private static String at(List<String> row, int column) {
-        return column < row.size() ? row.get(column).strip() : "";
+        return Table.cell(row, header().indexOf(column));
     }
 }

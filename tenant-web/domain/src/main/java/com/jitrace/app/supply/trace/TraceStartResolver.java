@@ -2,9 +2,9 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.capture.Lots;
 import com.jitrace.app.goods.capture.ProductionLot;
-import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Parts;
@@ -27,7 +27,7 @@ import org.hibernate.Session;
 /** Finds the start of a trace from a user's text. Goods that the organisation may not see give the same empty answer as goods that do not exist. */
 @ApplicationScoped
 class TraceStartResolver {
-    private static final Pattern LINK = Pattern.compile("https?://[^/]+/(?:01/[0-9]{14}/21|c)/([^/?#]+)/?.*");
+
     private static final Pattern NAME = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
     private static final Pattern BATCH = Pattern.compile("[0-9A-Z]{5}");
     private static final Pattern LOT = Pattern.compile("[0-9a-f]{32}");
@@ -51,9 +51,8 @@ class TraceStartResolver {
      */
     Optional<Origin> find(OrganisationId self, String typed) {
         String text = typed.trim();
-        Matcher link = LINK.matcher(text);
-        Optional<IssuedItem> located =
-                Code.read(link.matches() ? link.group(1) : text).flatMap(decoding::locate);
+
+        Optional<IssuedItem> located = LabelText.code(text).flatMap(decoding::locate);
         return databases.of(
                 self,
                 session -> located.flatMap(item -> item(session, item.ref(), item.index()))

@@ -132,6 +132,7 @@ class SyntaxConformanceTest {
     @Test
     void ourIdentifiersAreThoseOfTheSyntaxDictionary() throws IOException {
         Map<String, String[]> theirs = dictionary();
+        assertThat(Identifiers.all().keySet()).containsAll(theirs.keySet());
         Set<String> leftOut = new TreeSet<>();
         for (Identifier ours : Identifiers.all().values()) {
             assertThat(theirs).containsKey(ours.ai());

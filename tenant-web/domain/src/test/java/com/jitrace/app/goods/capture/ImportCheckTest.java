@@ -1,15 +1,21 @@
 package com.jitrace.app.goods.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.UnreadableTable;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ImportCheckTest {
@@ -37,9 +43,9 @@ class ImportCheckTest {
                 mistyped + ",DE-HH,,",
                 Code.withCheck("ZZZZZ00000000000000").value() + ",DE-HH,,",
                 code(0) + ",DE-HH,,",
-                code(2) + ",XX-YY,,",
+                code(2) + ",Hambvrg,,",
                 code(3) + ",DE-HH," + "x".repeat(81) + ",",
-                code(4) + ",DE-HH,,25.11.2026",
+                code(4) + ",DE-HH,,31.11.2026",
                 code(5) + ",DE-HH,,2020-01-01 10:00",
                 code(6) + ",DE-HH",
                 ",DE-HH,,",
@@ -51,8 +57,8 @@ class ImportCheckTest {
                         "4 code CODE_TWICE 1",
                         "5 region REGION_UNKNOWN DE-HH",
                         "6 city CITY_TOO_LONG " + "x".repeat(80),
-                        "7 time TIME_FORM 2026-09-21T14:13:00Z",
-                        "8 time TIME_WINDOW 2026-09-21T14:13:00Z",
+                        "7 time TIME_FORM ",
+                        "8 time TIME_WINDOW ",
                         "9  CELLS code,region,city,time",
                         "10 code CODE_MISSING ",
                         "11 region REGION_MISSING ");
@@ -70,34 +76,65 @@ class ImportCheckTest {
         assertThat(check("ship", "code,to\n" + sscc + "," + BRAND.value()).good())
                 .extracting(row -> row.named().unit())
                 .containsExactly("395060000000000016");
-        assertThat(faults("sell", "code,region", sscc + ",DE-HH")).containsExactly("1 code CODE_MISTYPED ");
+        assertThat(faults("return", "code,region", sscc + ",DE-HH")).containsExactly("1 code CODE_MISTYPED ");
         assertThat(faults("pack", "code,into", code(0) + "," + sscc, code(1) + ",", sscc + "," + sscc, sscc + ",7"))
                 .containsExactly("2 into INTO ", "4 code CODE_TWICE 3", "4 into INTO ");
     }
 
     @Test
     void aCellThatIsMendedIsReadAnew() {
-        ImportFile file = ImportFile.read("code,region\n" + code(0) + ",Q\n").orElseThrow();
+        ImportFile file = file("code,region\n" + code(0) + ",Q\n");
         ImportFile mended = file.mended(1, ImportFile.Field.REGION, "DE-HH");
-        assertThat(check("sell", mended.text()).faults()).isEmpty();
+        assertThat(check("sell", mended.table().text()).faults()).isEmpty();
         assertThat(file.with(Map.of(ImportFile.Field.CODE, 1)).column(ImportFile.Field.CODE))
                 .isEqualTo("region");
     }
 
     @Test
-    void whatIsNoTableIsNotRead() {
-        assertThat(ImportFile.read("")).isEmpty();
-        assertThat(ImportFile.read("code\n")).isEmpty();
-        assertThat(ImportFile.read("code,region\n\"open")).isEmpty();
-        assertThat(ImportFile.read("code\n" + "x\n".repeat(ImportFile.ROWS_MAX + 1)))
-                .isEmpty();
-        assertThat(ImportFile.read("code\n" + "x\n".repeat(ImportFile.ROWS_MAX)))
-                .isPresent();
+    void whatIsNoTableIsNotReadAndTheCauseIsNamed() {
+        Map.of(
+                        "",
+                        "table.empty",
+                        "code\n",
+                        "table.empty",
+                        "code,region\n\"open",
+                        "table.quote [2]",
+                        code(0) + "\n" + code(1),
+                        "table.no-header [1]",
+                        "code\n" + "x\n".repeat(ImportFile.ROWS_MAX + 1),
+                        "table.too-many-rows [10000]")
+                .forEach((text, cause) -> assertThatThrownBy(() -> file(text)).hasMessageContaining(cause));
+        assertThat(file("code\n" + "x\n".repeat(ImportFile.ROWS_MAX)).rows()).hasSize(ImportFile.ROWS_MAX);
+    }
+
+    @Test
+    void placesAndTimesAreReadAsPeopleWriteThemAndOwnListsComeBack() {
+        for (String text : List.of(
+                "Code;Bundesland;Ort;Datum;Uhrzeit\n%s;Hessen;Kassel;20.09.2026;18:00",
+                "编码,地区,城市,时间\n%s,黑森,Kassel,2026年9月20日 下午6:00",
+                "item,gtin,serial,digital_link,city,Date sold\n0,1,%s,x,Kassel,9/20/26 6:00 PM",
+                "code,city,time\n%s,Kassel,46285.75")) {
+            assertThat(check("sell", text.formatted(code(0))).good())
+                    .as(text)
+                    .singleElement()
+                    .satisfies(row -> {
+                        assertThat(row.where()).contains(new PlaceInput("DE-HE", "Kassel"));
+                        assertThat(Instant.ofEpochMilli(row.at())).isEqualTo("2026-09-20T16:00:00Z");
+                    });
+        }
+    }
+
+    private static ImportFile file(String text) {
+        try {
+            return ImportFile.read(text.getBytes(StandardCharsets.UTF_8), ZoneId.of("Europe/Berlin"));
+        } catch (UnreadableTable e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     @Test
     void noDownloadedCellIsAFormula() {
-        assertThat(ImportFile.line(List.of("=1+1", "+a", "-b", "@c", "d,\"e\""), true))
+        assertThat(ImportFile.line(List.of("=1+1", "+a", "-b", "@c", "d,\"e\"")))
                 .isEqualTo("'=1+1,'+a,'-b,'@c,\"d,\"\"e\"\"\"\r\n");
     }
 
@@ -108,7 +145,7 @@ class ImportCheckTest {
     }
 
     private static ImportCheck.Result check(String act, String text) {
-        return new ImportCheck(ImportFile.read(text).orElseThrow(), act, NOW, new Issued(), new OneRegion()).check();
+        return new ImportCheck(file(text), act, NOW, new Issued(), (goods, name) -> Optional.empty()).check();
     }
 
     private static String code(int index) {
@@ -149,18 +186,6 @@ class ImportCheckTest {
                 n += a.charAt(i) == b.charAt(i) ? 0 : 1;
             }
             return n;
-        }
-    }
-
-    private static final class OneRegion implements ImportCheck.RegionTable {
-        @Override
-        public boolean known(String code) {
-            return code.equals("DE-HH");
-        }
-
-        @Override
-        public List<String> nearest(String typed) {
-            return List.of("DE-HH");
         }
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
 class ImportingInBackgroundTest {
@@ -25,7 +26,8 @@ class ImportingInBackgroundTest {
     @Test
     void aJobRecordsTheGoodRowsOnlyIfTheOthersMayBeLeftOutAndTheFileWaitsUntilThen() {
         byte[] csv = ("code,region\n" + wine.code(1) + ",DE-HH\nno code,DE-HH\n").getBytes(StandardCharsets.UTF_8);
-        ImportingMovements.DryRun file = (ImportingMovements.DryRun) wine.asBrand(() -> importing.read("sell", csv));
+        ImportingMovements.DryRun file =
+                (ImportingMovements.DryRun) wine.asBrand(() -> importing.read("sell", csv, ZoneOffset.UTC));
 
         assertThat(ended(file, false).reason()).isEqualTo("movements.faults");
         assertThat(wine.asBrand(importing::unfinished)).containsOnlyKeys(file.id());

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.Problem;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,11 +28,13 @@ class CatalogueFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "gtin,name%9506000134353,Wine%|1|gtin|import.not-a-gtin",
-                "gtin,name%9506000134352,Wine%9506000134352,Again%|2|gtin|import.gtin-twice",
-                "gtin,name%9506000134352,%|1|name|import.name-length",
+                "gtin,name%9506000134353,Wine%|2|gtin|import.not-a-gtin",
+                "gtin,name%9506000134352,Wine%9506000134352,Again%|3|gtin|import.gtin-twice",
+                "gtin,name%9506000134352,%|2|name|import.name-length",
+                "gtin,name%9.506E+12,Wine%|2|gtin|import.gtin-shortened",
+                "gtin,name,Nom%9506000134352,Wine,Vin%|0|''|table.column-twice",
                 "name%Wine%|0|gtin|import.column-missing",
-                "gtin,name%9506000134352,Wine,more%|1|''|import.wrong-number-of-cells"
+                "gtin,name%9506000134352,Wine,more%|2|''|import.wrong-number-of-cells"
             })
     void everyFaultIsNamedWithItsRowAndColumn(String file, int row, String column, String code) {
         CatalogueFile.Content content = read(file.replace('%', '\n'));
@@ -44,10 +47,11 @@ class CatalogueFileTest {
     @Test
     void whatAPackFindsWrongIsAProblemOfTheRow() {
         CatalogueFile.Content content = CatalogueFile.read(
-                "gtin,name,wine.alcohol\n9506000134352,Wine,140\n",
-                attributes -> List.of(new Problem("wine.alcohol", "attribute.too-large", List.of("100"))));
+                "gtin,name,wine.alcohol\n9506000134352,Wine,140\n".getBytes(StandardCharsets.UTF_8),
+                attributes -> List.of(new Problem("wine.alcohol", "attribute.too-large", List.of("100"))),
+                (column, cell) -> cell);
         assertThat(content.problems())
-                .containsExactly(new RowProblem(1, "wine.alcohol", "140", "attribute.too-large", List.of("100")));
+                .containsExactly(new RowProblem(2, "wine.alcohol", "140", "attribute.too-large", List.of("100")));
     }
 
     @Test
@@ -71,6 +75,7 @@ class CatalogueFileTest {
     }
 
     private static CatalogueFile.Content read(String text) {
-        return CatalogueFile.read(text, attributes -> List.of());
+        return CatalogueFile.read(
+                text.getBytes(StandardCharsets.UTF_8), attributes -> List.of(), (column, cell) -> cell);
     }
 }

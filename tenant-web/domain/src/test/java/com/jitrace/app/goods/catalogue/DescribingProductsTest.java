@@ -22,6 +22,10 @@ class DescribingProductsTest {
         assertThat(stored(gtin).name()).isEqualTo("Riesling 2026");
         assertThat(stored(gtin).description()).isEqualTo("Dry");
         take("GTIN,Name,Description\n" + gtin + ",Riesling 2026,\n");
+        assertThat(stored(gtin).description())
+                .as("an empty column says nothing")
+                .isEqualTo("Dry");
+        take("gtin,name,description\n" + gtin + ",Riesling 2026,\n" + WINERY.gtin(4_001) + ",Kerner,Sweet\n");
         assertThat(stored(gtin).description()).isEmpty();
     }
 

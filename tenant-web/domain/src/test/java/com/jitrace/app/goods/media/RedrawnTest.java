@@ -10,12 +10,14 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.DeflaterOutputStream;
 import javax.imageio.IIOImage;
@@ -28,6 +30,19 @@ import org.junit.jupiter.api.Test;
 class RedrawnTest {
     /** A lossless WebP of one red pixel. */
     private static final String WEBP = "UklGRhwAAABXRUJQVlA4TA8AAAAvAAAAAAfQ//73v/+BiOh/AAA=";
+
+    @Test
+    void cmykWithoutAProfileKeepsItsColours() throws IOException {
+        try (InputStream in = Objects.requireNonNull(RedrawnTest.class.getResourceAsStream("cmyk.jpg"))) {
+            BufferedImage shown = ImageIO.read(new ByteArrayInputStream(
+                    Redrawn.of(in.readAllBytes()).orElseThrow().jpeg()));
+            assertThat(Arrays.stream(shown.getRGB(0, 0, shown.getWidth(), shown.getHeight(), null, 0, shown.getWidth()))
+                            .distinct()
+                            .mapToObj(Color::new))
+                    .anyMatch(c ->
+                            Math.abs(c.getRed() - 30) + Math.abs(c.getGreen() - 160) + Math.abs(c.getBlue() - 60) < 10);
+        }
+    }
 
     @Test
     void aLargePictureIsMadeAsSmallAsAPageNeedsAndKeepsItsShape() throws IOException {
@@ -109,7 +124,7 @@ class RedrawnTest {
     @Test
     void theLargePhotoOfAMobilePhoneTakesLittleMemory() throws IOException {
         byte[] jpeg = file(new BufferedImage(8_000, 6_000, BufferedImage.TYPE_BYTE_GRAY), "jpg");
-        for (byte[] upload : List.of(jpeg, plainPng(8_000, 6_000))) {
+        for (byte[] upload : List.of(jpeg, plainPng(8_000, 6_000), plainPng(11_500, 8_625))) {
             ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
             long before = threads.getCurrentThreadAllocatedBytes();
             Redrawn redrawn = Redrawn.of(upload).orElseThrow();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.part.RecordCheck.Cell;
 import com.jitrace.app.supply.part.RecordFault.Kind;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,28 @@ class RecordCheckTest {
 
     private static Map<String, Cell> cells(String length) {
         return Map.of("length", new Cell(length, "mm"), "hardness", new Cell("60", "[HRC]"));
+    }
+
+    @Test
+    void numbersAndNamesAreRecordedAsTheSpecificationWritesThem() {
+        for (String typed : List.of("10,025", "+10.025", "10.025 mm", "10,025mm", "1.0025E+1", "１０．０２５")) {
+            assertThat(check("", "", cells(typed))).as(typed).isEqualTo(check("", "", cells("10.025")));
+        }
+        assertThat(check(
+                        "",
+                        "",
+                        Map.of(
+                                "Length (mm)",
+                                new Cell("10", ""),
+                                "HARDNESS",
+                                new Cell("60", "[HRC]"),
+                                "item",
+                                new Cell("0", ""))))
+                .isEqualTo(check("", "", cells("10")));
+        assertThat(check("", "", cells("10 cm")).faults()).isNotEmpty();
+        assertThat(check("", "", cells("500,125")).record())
+                .as("neither meaning is near")
+                .isEmpty();
     }
 
     @Test

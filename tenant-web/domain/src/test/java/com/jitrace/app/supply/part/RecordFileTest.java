@@ -3,6 +3,7 @@ package com.jitrace.app.supply.part;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.table.Spreadsheet;
+import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.table.WorkbookParts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,9 +27,9 @@ class RecordFileTest {
 
     @Test
     void aCsvFileAndAWorkbookOfTheSameCellsAreTheSame() {
-        RecordFile csv = RecordFile.read("code,serial,,length [mm]\r\nABC,,,10.05\r\n".getBytes(StandardCharsets.UTF_8))
+        RecordFile csv = read("code,serial,,length [mm]\r\nABC,,,10.05\r\n".getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
-        RecordFile workbook = RecordFile.read(workbook(SHEET, STRINGS)).orElseThrow();
+        RecordFile workbook = read(workbook(SHEET, STRINGS)).orElseThrow();
         assertThat(workbook).isEqualTo(csv);
         assertThat(RecordFile.parse(workbook.text())).isEqualTo(workbook);
     }
@@ -47,14 +48,15 @@ class RecordFileTest {
                     "xl/worksheets/sheet1.xml", SHEET.replace("10.05", "99"),
                     "xl/worksheets/sheet2.xml", SHEET,
                     "xl/sharedStrings.xml", STRINGS));
-            assertThat(RecordFile.read(file)).isEqualTo(RecordFile.read(workbook(SHEET, STRINGS)));
-            assertThat(RecordFile.read(file)).isPresent();
+            assertThat(read(file).map(RecordFile::rows))
+                    .isEqualTo(read(workbook(SHEET, STRINGS)).map(RecordFile::rows));
+            assertThat(read(file)).isPresent();
         }
     }
 
     @Test
     void theUnitStandsBehindTheNameInTheHeader() {
-        RecordFile file = RecordFile.read("CODE,Serial,length [mm],hardness [[HRC]],material\nABC,S-1,10.05,60,1.4301"
+        RecordFile file = read("CODE,Serial,length [mm],hardness [[HRC]],material\nABC,S-1,10.05,60,1.4301"
                         .getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
         assertThat(file.typed(file.rows().get(0)))
@@ -71,23 +73,23 @@ class RecordFileTest {
     void aWorkbookThatReadsAFileOfTheServerOrUnpacksToTooMuchIsNotRead() {
         String entity = "<?xml version=\"1.0\"?><!DOCTYPE s [<!ENTITY e SYSTEM \"file:///etc/hostname\">]>"
                 + "<sst><si><t>code</t></si><si><t>serial</t></si><si><t>&e;</t></si></sst>";
-        assertThat(RecordFile.read(workbook(SHEET, entity))).isEmpty();
+        assertThat(read(workbook(SHEET, entity))).isEmpty();
         String bomb = SHEET + " ".repeat(WorkbookParts.UNPACKED_BYTES_MAX);
-        assertThat(RecordFile.read(workbook(bomb, STRINGS))).isEmpty();
+        assertThat(read(workbook(bomb, STRINGS))).isEmpty();
     }
 
     /** Eleven characters would be written out as a thousand million digits. */
     @Test
     void aNumberIsJudgedBeforeItIsWrittenOut() {
         for (String number : List.of("1E999999999", "-1E-999999999", "1E2147483647", "1E309", "0." + "1".repeat(100))) {
-            assertThat(RecordFile.read(workbook(SHEET.replace("10.050000000000001", number), STRINGS)))
+            assertThat(read(workbook(SHEET.replace("10.050000000000001", number), STRINGS)))
                     .as(number)
                     .isEmpty();
         }
-        RecordFile tiny = RecordFile.read(workbook(SHEET.replace("10.050000000000001", "-1.5E-7"), STRINGS))
+        RecordFile tiny = read(workbook(SHEET.replace("10.050000000000001", "-1.5E-7"), STRINGS))
                 .orElseThrow();
         assertThat(tiny.rows().get(0).get(3)).isEqualTo("-0.00000015");
-        RecordFile zero = RecordFile.read(workbook(SHEET.replace("10.050000000000001", "0E-400000"), STRINGS))
+        RecordFile zero = read(workbook(SHEET.replace("10.050000000000001", "0E-400000"), STRINGS))
                 .orElseThrow();
         assertThat(zero.rows().get(0).get(3)).isEqualTo("0");
     }
@@ -98,33 +100,28 @@ class RecordFileTest {
         String strings = STRINGS.replace("</sst>", "<si><t>" + remark + "</t></si></sst>");
         String row = "<row><c t=\"s\"><v>2</v></c><c t=\"s\"><v>3</v></c></row>";
         int fits = Spreadsheet.TABLE_BYTES_MAX / (remark.length() + "ABC".length());
-        assertThat(RecordFile.read(workbook(SHEET.replace("</sheetData>", row.repeat(fits) + "</sheetData>"), strings)))
+        assertThat(read(workbook(SHEET.replace("</sheetData>", row.repeat(fits) + "</sheetData>"), strings)))
                 .isPresent();
-        assertThat(RecordFile.read(
-                        workbook(SHEET.replace("</sheetData>", row.repeat(fits + 1) + "</sheetData>"), strings)))
+        assertThat(read(workbook(SHEET.replace("</sheetData>", row.repeat(fits + 1) + "</sheetData>"), strings)))
                 .isEmpty();
     }
 
     @Test
     void aCellOrHeaderThatNoSpreadsheetProgramOrSpecificationHasIsNotRead() {
         String longest = "y".repeat(Spreadsheet.CELL_CHARACTERS_MAX);
-        assertThat(RecordFile.read(workbook(SHEET, STRINGS.replace("ABC", longest))))
-                .isPresent();
-        assertThat(RecordFile.read(workbook(SHEET, STRINGS.replace("ABC", longest + "y"))))
-                .isEmpty();
+        assertThat(read(workbook(SHEET, STRINGS.replace("ABC", longest)))).isPresent();
+        assertThat(read(workbook(SHEET, STRINGS.replace("ABC", longest + "y")))).isEmpty();
         String name = "n".repeat(RecordFile.HEADER_CHARACTERS_MAX);
-        assertThat(RecordFile.read(("code," + name + "\nABC,1").getBytes(StandardCharsets.UTF_8)))
+        assertThat(read(("code," + name + "\nABC,1").getBytes(StandardCharsets.UTF_8)))
                 .isPresent();
-        assertThat(RecordFile.read(("code,n" + name + "\nABC,1").getBytes(StandardCharsets.UTF_8)))
+        assertThat(read(("code,n" + name + "\nABC,1").getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
     }
 
     @Test
     void whatIsNoTableIsNotRead() {
         for (String bad : List.of("", "code", "name\nx", "code\n\"open", "PK\u0003\u0004 no zip")) {
-            assertThat(RecordFile.read(bad.getBytes(StandardCharsets.UTF_8)))
-                    .as(bad)
-                    .isEqualTo(Optional.empty());
+            assertThat(read(bad.getBytes(StandardCharsets.UTF_8))).as(bad).isEqualTo(Optional.empty());
         }
     }
 
@@ -143,5 +140,13 @@ class RecordFileTest {
             throw new UncheckedIOException("memory takes everything", e);
         }
         return out.toByteArray();
+    }
+
+    private static Optional<RecordFile> read(byte[] bytes) {
+        try {
+            return Optional.of(RecordFile.read(bytes));
+        } catch (UnreadableTable refused) {
+            return Optional.empty();
+        }
     }
 }

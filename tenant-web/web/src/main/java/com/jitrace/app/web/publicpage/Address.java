@@ -1,5 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -29,23 +31,24 @@ record Address(Optional<String> gtin, String serial) {
                 : Optional.empty();
     }
 
-    /** Reads typed or pasted text: a link to such a page on any host, or only a code. */
+    /** Reads typed or pasted text: a link to such a page on any host, the text of a label, or only a code. */
     static Optional<Address> ofTyped(String typed) {
         String text = typed.trim();
         if (text.isEmpty() || text.length() > TYPED_CHARS_MAX) {
             return Optional.empty();
         }
-        if (text.contains("/")) {
+        LabelText label = LabelText.of(text);
+        if (Code.read(label.serial()).isEmpty() && text.contains("/")) {
             try {
                 return ofPath(Optional.ofNullable(URI.create(text).getRawPath()).orElse(""));
             } catch (IllegalArgumentException notALink) {
                 return Optional.empty();
             }
         }
-        String code = text.replaceAll("[\\s-]+", "");
+        String code = label.serial();
         return code.isEmpty() || code.length() > SERIAL_CHARS_MAX
                 ? Optional.empty()
-                : Optional.of(new Address(Optional.empty(), code));
+                : Optional.of(new Address(Optional.of(label.gtin()).filter(digits -> !digits.isEmpty()), code));
     }
 
     String encodedSerial() {

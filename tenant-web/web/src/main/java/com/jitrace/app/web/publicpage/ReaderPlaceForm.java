@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TypedPlace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ public final class ReaderPlaceForm {
         if (asked.city().isEmpty() || asked.region().isPresent()) {
             return Optional.empty();
         }
-        if (found.size() == 1) {
+        if (found.size() == 1 && new TypedPlace(typed(), "").certain().isPresent()) {
             return Optional.of(asked.forRegion(found.keySet().iterator().next()));
         }
         return found.isEmpty() ? Regions.countryNamed(asked.city().get()).map(asked::forCountry) : Optional.empty();

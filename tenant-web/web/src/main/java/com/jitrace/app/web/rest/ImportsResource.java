@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.WrittenTime;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -23,13 +24,14 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Imports of movements as CSV: POST the file for a dry run, correct faulty cells, and commit it once. */
+/** Imports of movements: POST the file for a dry run, correct faulty cells, and commit it once. */
 @Path("imports")
 @Produces("application/json")
 @RequestScoped
@@ -42,10 +44,15 @@ public class ImportsResource {
 
     /** The dry run: {@code ?act=ship|receive|sell|return|release|pack}; the header names identify the columns. */
     @POST
-    @Consumes("text/csv")
-    public Response read(@QueryParam("act") @Nullable String act, byte[] file) {
-        ImportingMovements.Outcome outcome =
-                importing.read(Optional.ofNullable(act).orElse(""), file);
+    @Consumes({"text/csv", Remarks.WORKBOOK})
+    public Response read(
+            @QueryParam("act") @Nullable String act, @QueryParam("zone") @Nullable String zone, byte[] file) {
+        ImportingMovements.Outcome outcome = importing.read(
+                Optional.ofNullable(act).orElse(""),
+                file,
+                WrittenTime.zone(zone == null ? "" : zone)
+                        .orElseThrow(() -> Requests.refuse(
+                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
         return outcome instanceof ImportingMovements.DryRun run
                 ? Response.status(CREATED)
                         .location(URI.create("/api/v1/imports/" + run.id()))
@@ -93,7 +100,9 @@ public class ImportsResource {
     @Produces("text/csv")
     public String badRows(@PathParam("id") String id) {
         Texts texts = Texts.in(Language.ENGLISH);
-        return importing.badRows(id, fault -> problem(texts, fault)).orElseThrow(Requests::notFound);
+        return importing
+                .badRows(id, (fault, zone) -> problem(texts, fault, zone))
+                .orElseThrow(Requests::notFound);
     }
 
     /** {@code {"leaveOut":true}} skips the rows with a fault. */
@@ -125,11 +134,11 @@ public class ImportsResource {
         if (code.equals("movements.unknown")) {
             throw Requests.notFound();
         }
-        return Answers.refused("NOT_IMPORTED", "Nothing was imported", List.of(Answers.Fault.of("", code)));
+        return Remarks.notImported(code, ((ImportingMovements.NotTaken) outcome).why());
     }
 
-    private static String problem(Texts texts, RowFault fault) {
-        return texts.say(fault.textKey(), fault.words(party -> party));
+    private static String problem(Texts texts, RowFault fault, ZoneId zone) {
+        return texts.say(fault.textKey(), fault.words(party -> party, zone));
     }
 
     private static JsonObject json(ImportingMovements.DryRun run) {
@@ -138,10 +147,11 @@ public class ImportsResource {
         for (RowFault fault : run.faults()) {
             faults.add(JsonFactory.object()
                     .add("row", fault.row())
+                    .add("line", run.file().table().line(fault.row()))
                     .add("column", fault.column())
                     .add("value", fault.value())
                     .add("code", fault.code())
-                    .add("problem", problem(texts, fault))
+                    .add("problem", problem(texts, fault, run.file().zone()))
                     .add("suggestion", fault.suggestion()));
         }
         JsonObjectBuilder columns = JsonFactory.object();
@@ -154,6 +164,7 @@ public class ImportsResource {
                 .add("good", run.good())
                 .add("columns", columns)
                 .add("faults", faults)
+                .add("notes", Remarks.notes(run.preview().notes()))
                 .build();
     }
 }

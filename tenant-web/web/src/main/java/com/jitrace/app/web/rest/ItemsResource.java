@@ -80,12 +80,12 @@ public class ItemsResource {
 
     /** The region of a city, if all cities with this name are in one region. */
     private static String region(String city) {
-        List<String> regions = Cities.named(city).stream()
+        List<String> regions = Cities.called(city).stream()
                 .map(Cities.City::region)
                 .filter(region -> !region.isEmpty())
                 .distinct()
                 .toList();
-        if (regions.size() != 1) {
+        if (Cities.onlyRegion(city).isEmpty()) {
             throw Requests.refuse(
                     "CITY",
                     regions.isEmpty()

@@ -4,8 +4,10 @@ import com.jitrace.app.goods.capture.CorrectingRecords;
 import com.jitrace.app.goods.capture.DeliveryComparison;
 import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.capture.PackingItems;
+import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.ReceivingGoods;
 import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -19,6 +21,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +40,9 @@ public class MovementsResource {
     private MovingItems moving;
 
     @Inject
+    private Clock clock;
+
+    @Inject
     private PackingItems packing;
 
     @Inject
@@ -49,10 +56,13 @@ public class MovementsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Response release(JsonObject request) {
         Optional<String> lot = Requests.optionalText(request, "lot");
-        return Answers.recorded(
-                lot.isPresent()
-                        ? moving.releaseLot(Requests.selection(request), lot.get(), Requests.where(request))
-                        : moving.release(Requests.selection(request), Requests.where(request)));
+        return remarked(
+                request,
+                Answers.recorded(
+                        lot.isPresent()
+                                ? moving.releaseLot(Requests.selection(request), lot.get(), Requests.where(request))
+                                : moving.release(Requests.selection(request), Requests.where(request))),
+                "lot");
     }
 
     /** {@code "to"} is the party id of the addressee (GET /partners). */
@@ -60,8 +70,11 @@ public class MovementsResource {
     @Path("shipments")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Response ship(JsonObject request) {
-        return Answers.recorded(
-                moving.ship(Requests.selection(request), Requests.text(request, "to"), Requests.where(request)));
+        return remarked(
+                request,
+                Answers.recorded(moving.ship(
+                        Requests.selection(request), Requests.text(request, "to"), Requests.where(request))),
+                "to");
     }
 
     /**
@@ -72,15 +85,22 @@ public class MovementsResource {
     @Path("receipts")
     public Response receive(JsonObject request) {
         if (request.containsKey("count")) {
-            return received(receiving.receive(
-                    new ReceivingGoods.Count(
-                            Requests.texts(request, "codes"),
-                            some(request, "damaged"),
-                            some(request, "missing"),
-                            request.getBoolean("observe", false)),
-                    Requests.where(request)));
+            return remarked(
+                    request,
+                    received(receiving.receive(
+                            new ReceivingGoods.Count(
+                                    Requests.texts(request, "codes"),
+                                    some(request, "damaged"),
+                                    some(request, "missing"),
+                                    request.getBoolean("observe", false)),
+                            Requests.where(request))),
+                    "count",
+                    "damaged",
+                    "missing",
+                    "observe");
         }
-        return Answers.recorded(moving.receive(Requests.selection(request), Requests.where(request)));
+        return remarked(
+                request, Answers.recorded(moving.receive(Requests.selection(request), Requests.where(request))));
     }
 
     private static List<String> some(JsonObject request, String field) {
@@ -107,14 +127,16 @@ public class MovementsResource {
         return Answers.recorded(new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
     }
 
-    /** The place is required, because consumers see the city and region of a sale. */
+    /** The place is required, because consumers see the city and region of a sale; {@code "at"} is its time. */
     @POST
     @Path("sales")
     public Response sell(JsonObject request) {
-        return Answers.recorded(moving.sell(
-                Requests.selection(request),
-                Requests.where(request)
-                        .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."))));
+        Selection goods = Requests.selection(request);
+        PlaceInput where = Requests.where(request)
+                .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
+        long now = clock.millis();
+        long at = request.containsKey("at") && !request.isNull("at") ? Requests.time(request, "at", now) : now;
+        return remarked(request, Answers.recorded(moving.sell(goods, where, at)), "at");
     }
 
     /** Compares the scanned pieces with the expected ones; records nothing. */
@@ -138,26 +160,34 @@ public class MovementsResource {
     @POST
     @Path("returns")
     public Response takeBack(JsonObject request) {
-        return Answers.recorded(moving.takeBack(Requests.selection(request), Requests.where(request)));
+        return remarked(
+                request, Answers.recorded(moving.takeBack(Requests.selection(request), Requests.where(request))));
     }
 
     /** {@code "into"} names an existing unit; without it a new one is created, with {@code "sscc"} on its label. */
     @POST
     @Path("packings")
     public Response pack(JsonObject request) {
-        return packed(packing.pack(
-                Requests.selection(request),
-                Requests.optionalText(request, "into"),
-                Requests.optionalText(request, "sscc"),
-                Requests.where(request)));
+        return remarked(
+                request,
+                packed(packing.pack(
+                        Requests.selection(request),
+                        Requests.optionalText(request, "into"),
+                        Requests.optionalText(request, "sscc"),
+                        Requests.where(request))),
+                "into",
+                "sscc");
     }
 
     /** {@code "from"} names the unit that directly contains the items or the inner unit. */
     @POST
     @Path("unpackings")
     public Response unpack(JsonObject request) {
-        return packed(
-                packing.unpack(Requests.selection(request), Requests.text(request, "from"), Requests.where(request)));
+        return remarked(
+                request,
+                packed(packing.unpack(
+                        Requests.selection(request), Requests.text(request, "from"), Requests.where(request))),
+                "from");
     }
 
     /** {@code "submission"} is the record to be corrected. */
@@ -179,5 +209,16 @@ public class MovementsResource {
                     .build();
         }
         return Answers.recorded(new Recorded.NotRecorded(((PackingItems.NotPacked) outcome).troubles()));
+    }
+
+    /** @param own the fields of this act beside goods and place */
+    private static Response remarked(JsonObject request, Response answer, String... own) {
+        List<String> used = new ArrayList<>(List.of(own));
+        used.addAll(
+                request.containsKey("codes")
+                        ? List.of("codes")
+                        : request.containsKey("unit") ? List.of("unit") : List.of("batch", "first", "last"));
+        used.addAll(request.containsKey("region") ? List.of("region", "city") : List.of());
+        return Remarks.ignoring(request, used, answer);
     }
 }

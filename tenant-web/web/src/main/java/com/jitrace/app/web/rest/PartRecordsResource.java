@@ -66,7 +66,7 @@ public class PartRecordsResource {
                             .add("submissions", JsonFactory.array().add(registered.submission()))
                             .add("subject", registered.subject())
                             .add("commitment", registered.commitment())
-                            .add("deviations", faults(registered.deviations()))
+                            .add("deviations", faults(registered.deviations(), List.of()))
                             .build())
                     .location(URI.create("/api/v1/submissions/" + registered.submission()))
                     .build();
@@ -190,7 +190,7 @@ public class PartRecordsResource {
         if (code.equals("movements.unknown")) {
             throw Requests.notFound();
         }
-        return Answers.refused("NOT_IMPORTED", "Nothing was imported", List.of(Answers.Fault.of("", code)));
+        return Remarks.notImported(code, ((ImportingRecords.NotTaken) outcome).why());
     }
 
     private static JsonObject json(ImportingRecords.DryRun run) {
@@ -201,17 +201,19 @@ public class PartRecordsResource {
                 .add("rows", run.rows())
                 .add("good", run.good())
                 .add("faultCount", run.faults().size())
-                .add("faults", faults(run.faults()))
+                .add("faults", faults(run.faults(), run.lines()))
+                .add("notes", Remarks.notes(run.notes()))
                 .build();
     }
 
-    private static JsonArrayBuilder faults(List<RecordFault> faults) {
+    private static JsonArrayBuilder faults(List<RecordFault> faults, List<Integer> lines) {
         Texts texts = Texts.in(Language.ENGLISH);
         JsonArrayBuilder rows = JsonFactory.array();
         faults.stream()
                 .limit(FAULTS_MAX)
                 .forEach(fault -> rows.add(JsonFactory.object()
                         .add("row", fault.row())
+                        .add("line", fault.row() == 0 ? 0 : lines.get(fault.row() - 1))
                         .add("subject", fault.subject())
                         .add("value", fault.value())
                         .add("code", fault.kind().name())

@@ -43,6 +43,6 @@ public class PicturesResource {
                 "PICTURE",
                 "Not a picture that is taken here",
                 "Send a whole JPEG, PNG or WebP picture of at most " + (Pictures.UPLOAD_BYTES_MAX >> 20)
-                        + " MB and 50 megapixels."));
+                        + " MB and 100 megapixels."));
     }
 }

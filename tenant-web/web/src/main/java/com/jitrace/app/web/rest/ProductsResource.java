@@ -22,7 +22,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +71,16 @@ public class ProductsResource {
 
     /** Imports a catalogue file: CSV with the columns gtin, name, description and one for each attribute ({@code pack.attribute}). */
     @POST
-    @Consumes("text/csv")
-    public Response take(String csv) {
-        return answer(describing.take(csv), "CATALOGUE");
+    @Consumes({"text/csv", Remarks.WORKBOOK})
+    public Response take(@Context HttpHeaders headers, byte[] file) {
+        Charset named = Charset.forName(
+                headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
+        DescribingProducts.Import outcome =
+                named.equals(StandardCharsets.UTF_8) ? describing.take(file) : describing.take(new String(file, named));
+        return Remarks.with(
+                answer(outcome, "CATALOGUE"),
+                "notes",
+                Remarks.notes(outcome instanceof DescribingProducts.Described read ? read.notes() : List.of()));
     }
 
     private Response answer(DescribingProducts.Import outcome, String code) {
@@ -89,12 +100,20 @@ public class ProductsResource {
     /**
      * Stores one product's data, as a new product or a new version of the one with this GTIN: {@code {"gtin","name","description",
      * "attributes":{"pack.attribute":"…"},"pictures":["sha256"],"signs":["…"],"vendors":[{"name","region","city","link"}],
-     * "links":[{"type","language","title","address"}],"media":[{"sha256","title","language"}]}}.
+     * "links":[{"type","language","title","address"}],"media":[{"sha256","title","language"}]}}. A field that is left out keeps its value.
      */
     @POST
     @Consumes("application/json")
     public Response write(JsonObject request) {
-        return answer(describing.take(SheetJson.draft(request), TranslationsJson.ofProduct(request)), "SHEET");
+        JsonObjectBuilder whole = describing
+                .published(Requests.text(request, "gtin"))
+                .map(SheetJson::write)
+                .orElseGet(JsonFactory::object);
+        request.forEach(whole::add);
+        return Remarks.ignoring(
+                request,
+                SheetJson.FIELDS,
+                answer(describing.take(SheetJson.draft(whole.build()), TranslationsJson.ofProduct(request)), "SHEET"));
     }
 
     /** The versions of a product, newest first. */

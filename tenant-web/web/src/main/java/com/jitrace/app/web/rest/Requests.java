@@ -1,8 +1,10 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.json.JsonArray;
@@ -11,6 +13,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.WebApplicationException;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +68,18 @@ final class Requests {
         return texts;
     }
 
+    /** Milliseconds since 1970, from such a number or from a written time, which is UTC unless it has an offset. */
+    static long time(JsonObject request, String field, long now) {
+        if (request.get(field) instanceof JsonNumber) {
+            return longWhole(request, field, Long.MAX_VALUE);
+        }
+        List<WrittenTime> meanings = WrittenTime.meanings(text(request, field));
+        if (meanings.size() != 1) {
+            throw refuse("FIELD_FORM", "The field \"" + field + "\" must be a time like 2026-12-18T14:00:00+01:00.");
+        }
+        return meanings.getFirst().millis(ZoneOffset.UTC, now);
+    }
+
     static OrganisationId organisation(String id) {
         try {
             return new OrganisationId(id);
@@ -81,6 +96,11 @@ final class Requests {
         if (request.containsKey("unit")) {
             return new Selection.OfUnit(text(request, "unit"));
         }
+        if (!request.containsKey("batch")) {
+            throw refuse(
+                    "FIELD_MISSING",
+                    "Name the goods: \"codes\" (codes and SSCCs), \"unit\", or \"batch\" with \"first\" and \"last\".");
+        }
         return new Selection.Range(text(request, "batch"), whole(request, "first"), whole(request, "last"));
     }
 
@@ -89,9 +109,16 @@ final class Requests {
             return Optional.empty();
         }
         Optional<PlaceInput> where = PlaceInput.read(
-                text(request, "region"), optionalText(request, "city").orElse(""));
+                new TypedPlace(
+                                text(request, "region"),
+                                optionalText(request, "city").orElse(""))
+                        .certain()
+                        .orElse(""),
+                optionalText(request, "city").orElse(""));
         if (where.isEmpty()) {
-            throw refuse("PLACE", "The region must be an ISO 3166-2 code like FR-ARA, the city up to 80 characters.");
+            throw refuse(
+                    "PLACE",
+                    "The region must be an ISO 3166-2 code like FR-ARA or a name that only one region has, the city up to 80 characters.");
         }
         return where;
     }

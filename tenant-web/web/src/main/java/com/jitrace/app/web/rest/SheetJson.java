@@ -15,6 +15,9 @@ import java.util.TreeMap;
 
 /** Reads and writes the data of a product as JSON. */
 final class SheetJson {
+    static final List<String> FIELDS = List.of(
+            "gtin name description attributes pictures signs vendors links media translations id sheetHash".split(" "));
+
     private SheetJson() {}
 
     static ProductForm draft(JsonObject request) {

@@ -53,10 +53,10 @@ final class BodyRule implements Rule {
         if (path.equals("/api/v1/partrecords/imports")) {
             return CAPTURE_BYTES_MAX;
         }
-        boolean csv = contentType.startsWith("text/csv");
+        boolean table = contentType.startsWith("text/csv") || contentType.endsWith("spreadsheetml.sheet");
         if (path.equals("/api/v1/pictures")
                 || path.equals("/api/v1/partfiles")
-                || csv && (path.equals("/api/v1/products") || path.equals("/api/v1/imports"))) {
+                || table && (path.equals("/api/v1/products") || path.equals("/api/v1/imports"))) {
             return UPLOAD_BYTES_MAX;
         }
         return path.startsWith("/console/") || path.startsWith("/api/") ? FORM_BYTES_MAX : DEFAULT_BYTES_MAX;

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.media.kind;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -16,8 +17,17 @@ final class Mp4File {
             "ftyp", "moov", "mdat", "free", "skip", "uuid", "moof", "mfra", "sidx", "ssix", "styp", "pdin", "meta",
             "wide", "emsg", "prft", "udta");
     private static final Set<String> HOLDERS = Set.of("moov", "trak", "mdia", "minf", "stbl", "udta");
-    private static final Set<String> PLACES = Set.of("\u00A9xyz", "loci");
-    private static final String PLACE_KEY = "com.apple.quicktime.location";
+    private static final Set<String> PLACES = Set.of("\u00A9xyz", "loci", "gps ", "GPS ", "gps0", "gpsa", "udat");
+
+    /** Of Apple, of iTunes lists, and of XMP. */
+    private static final List<String> PLACE_KEYS =
+            List.of("com.apple.quicktime.location", "\u00A9xyz", "GPSLatitude", "GpsLatitude", "GPSCoordinates");
+
+    /** Tracks in which action cameras and drones record their way. */
+    private static final Set<String> PLACE_TRACKS = Set.of("gpmd", "camm", "rtmd", "djmd");
+
+    private static final Set<String> WITH_KEYS = Set.of("meta", "meco", "uuid", "XMP_", "sefd");
+
     private static final int HEAD_BYTES = 8;
     private static final int LONG_HEAD_BYTES = 16;
     private static final int DEPTH_MAX = 8;
@@ -54,7 +64,11 @@ final class Mp4File {
     Optional<Fault> fault() {
         for (long place = 0; place < file.length() && fault.isEmpty(); ) {
             Box box = box(place, file.length());
-            if (!TOP.contains(box.type())) {
+            // cameras add boxes of their own; an appended file does not begin with a size that fits and a name
+            boolean whole = box.end() > place
+                    && box.end() <= file.length()
+                    && box.type().chars().allMatch(c -> c >= ' ' && c <= '~');
+            if (!TOP.contains(box.type()) && !whole) {
                 return Optional.of(file.length() - place < HEAD_BYTES ? Fault.CUT_OFF : Fault.TRAILING);
             } else if (box.end() > file.length()) {
                 return Optional.of(Fault.CUT_OFF);
@@ -78,7 +92,8 @@ final class Mp4File {
             fault = Optional.of(Fault.DAMAGED);
         } else if (box.type().equals("moov")
                 || box.type().equals("udta")
-                || box.type().equals("meta")) {
+                || WITH_KEYS.contains(box.type())
+                || PLACES.contains(box.type())) {
             inside(box, 0);
         }
     }
@@ -95,13 +110,14 @@ final class Mp4File {
 
     /** Checks the content of the boxes that matter. */
     private void inside(Box holder, int depth) {
-        if (holder.type().equals("meta")) {
+        if (WITH_KEYS.contains(holder.type())) {
             meta(holder);
         } else if (holder.type().equals("hdlr")) {
             video |= file.word(holder.content() + 8, 4).equals("vide");
         } else if (holder.type().equals("stco") || holder.type().equals("co64")) {
             chunks(holder, holder.type().equals("stco") ? 4 : 8);
-        } else if (PLACES.contains(holder.type())) {
+        } else if (PLACES.contains(holder.type())
+                || (holder.type().equals("stsd") && PLACE_TRACKS.contains(file.word(holder.content() + 12, 4)))) {
             fault = Optional.of(Fault.PLACE);
         } else if (HOLDERS.contains(holder.type())) {
             children(holder, depth);
@@ -143,10 +159,14 @@ final class Mp4File {
     }
 
     private void meta(Box box) {
-        for (long place = box.content(); place + PLACE_KEY.length() <= box.end(); place++) {
-            if (file.at(place) == 'c' && file.word(place, PLACE_KEY.length()).equals(PLACE_KEY)) {
-                fault = Optional.of(Fault.PLACE);
-                return;
+        for (long place = box.content(); place < box.end(); place++) {
+            for (String key : PLACE_KEYS) {
+                if (file.at(place) == key.charAt(0)
+                        && file.at(place + 1) == key.charAt(1)
+                        && file.word(place, key.length()).equals(key)) {
+                    fault = Optional.of(Fault.PLACE);
+                    return;
+                }
             }
         }
     }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDDocumentNameDictionary;
@@ -141,6 +142,23 @@ class ExaminationTest {
         assertThat(fault(SomeFiles.mp4("vide", key))).isEqualTo(Fault.PLACE);
         assertThat(look(SomeFiles.mp4("vide", SomeFiles.box("udta", SomeFiles.box("name", SomeFiles.latin("Demo"))))))
                 .isEqualTo(new Whole(Kind.MP4));
+    }
+
+    @Test
+    void boxesOfCamerasAreSkippedUnlessTheyHoldAPlace() {
+        for (String own : List.of("sefd", "thum", "uuid")) {
+            assertThat(look(SomeFiles.join(SomeFiles.mp4(), SomeFiles.box(own, SomeFiles.PICTURES))))
+                    .isEqualTo(new Whole(Kind.MP4));
+        }
+        byte[] xmp = SomeFiles.latin("................<x exif:GPSLatitude='53,33N'/>");
+        assertThat(fault(SomeFiles.join(SomeFiles.mp4(), SomeFiles.box("uuid", xmp))))
+                .isEqualTo(Fault.PLACE);
+        for (byte[] place : List.of(
+                SomeFiles.box("gps ", new byte[16]),
+                SomeFiles.box("udta", SomeFiles.box("XMP_", xmp)),
+                SomeFiles.box("stbl", SomeFiles.box("stsd", new byte[8], SomeFiles.box("gpmd"))))) {
+            assertThat(fault(SomeFiles.mp4("vide", place))).isEqualTo(Fault.PLACE);
+        }
     }
 
     @Test

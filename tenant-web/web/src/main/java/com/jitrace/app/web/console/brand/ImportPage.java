@@ -2,10 +2,12 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.capture.ImportFile;
+import com.jitrace.app.goods.capture.ImportPreview;
 import com.jitrace.app.goods.capture.ImportingInBackground;
 import com.jitrace.app.goods.capture.ImportingMovements;
 import com.jitrace.app.goods.capture.RowFault;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -18,11 +20,14 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +51,7 @@ public class ImportPage {
 
     private String id = "";
     private String act = "sell";
+    private String zone = "";
     private @Nullable Part file;
     private boolean leaveOut;
     private Map<String, Integer> columns = new HashMap<>();
@@ -59,7 +65,14 @@ public class ImportPage {
 
     /** A faulty cell; it is {@code certain} when its suggestion is the only value that can be meant. */
     public record Bad(
-            int row, String column, String value, String problem, String suggestion, String field, boolean certain) {
+            int row,
+            int line,
+            String column,
+            String value,
+            String problem,
+            String suggestion,
+            String field,
+            boolean certain) {
         /** The name of the input for its correction. */
         public String input() {
             return "cell-" + row + "-" + field;
@@ -73,6 +86,10 @@ public class ImportPage {
     }
 
     public @Nullable String read() {
+        Optional<ZoneId> known = WrittenTime.zone(zone);
+        if (known.isEmpty()) {
+            return shell.refuse(shell.say("table.zone-unknown"));
+        }
         byte[] bytes = new byte[0];
         if (file != null) {
             try (InputStream in = file.getInputStream()) {
@@ -81,7 +98,7 @@ public class ImportPage {
                 return shell.refuse(shell.say("movements.no-file"));
             }
         }
-        ImportingMovements.Outcome read = importing.read(act, bytes);
+        ImportingMovements.Outcome read = importing.read(act, bytes, known.get());
         return read instanceof ImportingMovements.DryRun run ? here(run.id()) : tell(read);
     }
 
@@ -121,7 +138,7 @@ public class ImportPage {
 
     private @Nullable String tell(ImportingMovements.Outcome result) {
         if (result instanceof ImportingMovements.NotTaken not) {
-            return shell.refuse(shell.say(not.code()));
+            return shell.refuse(not.why().in(shell.text()));
         }
         return here(id);
     }
@@ -183,12 +200,42 @@ public class ImportPage {
                 .orElse("");
         return new Bad(
                 fault.row(),
+                run.file().table().line(fault.row()),
                 fault.column(),
                 fault.value(),
-                shell.say(fault.textKey(), fault.words(phrases::party)),
-                fault.suggestion(),
+                shell.say(
+                        fault.textKey(), fault.words(phrases::party, run.file().zone())),
+                fault.problem() == RowFault.Kind.CODE_TWICE
+                        ? String.valueOf(run.file().table().line(Integer.parseInt(fault.suggestion())))
+                        : Arrays.stream(fault.suggestion().split(" ")).allMatch(Regions::known)
+                                ? regions(fault.suggestion())
+                                : fault.suggestion(),
                 named,
-                Code.read(fault.suggestion()).isPresent() || Regions.known(fault.suggestion()));
+                Code.read(fault.suggestion()).isPresent());
+    }
+
+    private String regions(String codes) {
+        return Arrays.stream(codes.split(" "))
+                .map(code -> code + " · " + Regions.name(code, shell.text().language()))
+                .collect(Collectors.joining("; "));
+    }
+
+    public List<String> notes() {
+        return run().stream()
+                .flatMap(run -> run.preview().notes().stream())
+                .map(note -> note.in(shell.text()))
+                .toList();
+    }
+
+    public List<ImportPreview.ReadRow> firstRows() {
+        return run().map(run -> run.preview().rows()).orElse(List.of());
+    }
+
+    public String place(ImportPreview.ReadRow row) {
+        return row.where()
+                .map(place -> Regions.withCity(
+                        place.city(), place.region(), shell.text().language()))
+                .orElse("–");
     }
 
     /** The fields that can be assigned to a column. */
@@ -201,7 +248,7 @@ public class ImportPage {
     public List<SelectItem> header() {
         List<SelectItem> items = new ArrayList<>(List.of(new SelectItem(-1, shell.say("movements.no-such-column"))));
         run().ifPresent(run -> IntStream.range(0, run.file().header().size())
-                .forEach(i -> items.add(new SelectItem(i, run.file().header().get(i)))));
+                .forEach(i -> items.add(new SelectItem(i, run.file().table().name(i)))));
         return items;
     }
 
@@ -252,5 +299,13 @@ public class ImportPage {
 
     public void setLeaveOut(boolean leaveOut) {
         this.leaveOut = leaveOut;
+    }
+
+    public String getZone() {
+        return zone;
+    }
+
+    public void setZone(@Nullable String zone) {
+        this.zone = zone == null ? "" : zone;
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.capture.SettlingDeliveries;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.Shell;
@@ -18,7 +19,6 @@ import java.util.Optional;
 /** Collects open problems of an item: a recall in the words for consumers, consumers' reports, and reports about its delivery. */
 @RequestScoped
 public class ItemNotices {
-    private static final String LINK = "^https?://[^/]+/(?:01/[0-9]{14}/21|c)/([^/?#]+).*$";
 
     /**
      * One problem.
@@ -48,7 +48,7 @@ public class ItemNotices {
     }
 
     List<Said> of(String typed, String ref, int index, boolean recalled) {
-        Optional<Code> code = Code.read(typed).or(() -> Code.read(typed.replaceFirst(LINK, "$1")));
+        Optional<Code> code = LabelText.code(typed);
         List<Said> all = new ArrayList<>();
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));

@@ -203,7 +203,7 @@ public class PartRecordsPage {
         ImportingRecords.Outcome result = importing.read(bytes);
         return result instanceof ImportingRecords.DryRun run
                 ? "/console/partrecords.xhtml?id=" + run.id() + "&faces-redirect=true"
-                : shell.refuse(shell.say(((ImportingRecords.NotTaken) result).code()));
+                : shell.refuse(((ImportingRecords.NotTaken) result).why().in(shell.text()));
     }
 
     public @Nullable String commit() {
@@ -254,7 +254,22 @@ public class PartRecordsPage {
     }
 
     public String problem(RecordFault fault) {
-        return shell.say(fault.textKey(), fault.expected());
+        return shell.say(
+                fault.textKey(),
+                fault.kind() == RecordFault.Kind.CODE_TWICE
+                        ? line(Integer.parseInt(fault.expected()))
+                        : fault.expected());
+    }
+
+    /** The number that the person's spreadsheet shows beside a row. */
+    public String line(int row) {
+        return run().orElseThrow().lines().get(row - 1).toString();
+    }
+
+    public List<String> notes() {
+        return run().orElseThrow().notes().stream()
+                .map(note -> note.in(shell.text()))
+                .toList();
     }
 
     public PlaceForm getPlace() {

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.text.Language;
 import java.util.List;
@@ -18,7 +19,10 @@ public final class PlaceForm {
 
     /** The place; empty when none was typed, or when {@link #unread}. */
     Optional<PlaceInput> where() {
-        return known().filter(code -> !hasMovedOn()).flatMap(code -> PlaceInput.read(code, city));
+        return new TypedPlace(region, city)
+                .certain()
+                .filter(code -> !hasMovedOn())
+                .flatMap(code -> PlaceInput.read(code, city));
     }
 
     void show(PlaceInput place, Language language) {
@@ -49,27 +53,7 @@ public final class PlaceForm {
 
     /** The regions with a city of the typed name, else similar regions; best first. */
     List<String> meant() {
-        List<String> withCity = regionsOfCity();
-        return withCity.isEmpty() && !region.isBlank() ? Regions.nearest(region) : withCity;
-    }
-
-    /** A city may stand in the region's field, but only with its whole name, and only if no region is called so. */
-    private List<String> regionsOfCity() {
-        List<Cities.City> cities = region.isBlank() || hasMovedOn()
-                ? Cities.named(city)
-                : Regions.named(region).isEmpty() ? Cities.called(region) : List.of();
-        return cities.stream()
-                .map(Cities.City::region)
-                .filter(code -> !code.isEmpty())
-                .distinct()
-                .toList();
-    }
-
-    private Optional<String> known() {
-        return (region.isBlank() ? Optional.<String>empty() : Regions.read(region))
-                .or(() -> Optional.of(regionsOfCity())
-                        .filter(regions -> regions.size() == 1)
-                        .map(List::getFirst));
+        return new TypedPlace(hasMovedOn() ? "" : region, city).candidates();
     }
 
     public String getRegion() {

@@ -11,8 +11,10 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Imports a catalogue file, and throws drafts away. */
@@ -44,40 +46,42 @@ public class ProductsPage {
     }
 
     public @Nullable String check() {
-        String csv = content();
-        if (csv.isEmpty()) {
-            return shell.refuse(shell.say("products.no-file"));
-        }
-        problems = describing.dryRun(csv).stream().map(this::bad).toList();
-        return problems.isEmpty()
-                ? shell.go("products", "products.file-good")
-                : shell.refuse(shell.say("products.file-bad", problems.size()));
+        return withFile(describing::dryRun, products -> shell.say("products.file-good"));
     }
 
     public @Nullable String take() {
-        String csv = content();
-        if (csv.isEmpty()) {
-            return shell.refuse(shell.say("products.no-file"));
-        }
-        DescribingProducts.Import outcome = describing.take(csv);
-        if (outcome instanceof DescribingProducts.Faulty faulty) {
-            problems = faulty.problems().stream().map(this::bad).toList();
-            return shell.refuse(shell.say("products.file-bad", problems.size()));
-        }
-        int taken = ((DescribingProducts.Described) outcome).products();
-        return taken == 0
-                ? shell.go("products", "products.nothing-new")
-                : shell.go("products", "products.taken", taken);
+        return withFile(
+                describing::take,
+                products -> shell.say(products == 0 ? "products.nothing-new" : "products.taken", products));
     }
 
-    private String content() {
+    private @Nullable String withFile(Function<byte[], DescribingProducts.Import> step, IntFunction<String> success) {
+        byte[] bytes = content();
+        if (bytes.length == 0) {
+            return shell.refuse(shell.say("products.no-file"));
+        }
+        return switch (step.apply(bytes)) {
+            case DescribingProducts.Faulty faulty -> {
+                problems = faulty.problems().stream().map(this::bad).toList();
+                yield shell.refuse(shell.say("products.file-bad", problems.size()));
+            }
+            case DescribingProducts.Described read ->
+                shell.go(
+                        "products",
+                        "table.with-notes",
+                        success.apply(read.products()),
+                        read.notes().stream().map(note -> note.in(shell.text())).collect(Collectors.joining(" ")));
+        };
+    }
+
+    private byte[] content() {
         if (file == null) {
-            return "";
+            return new byte[0];
         }
         try (InputStream in = file.getInputStream()) {
-            return new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8);
+            return in.readNBytes(FILE_BYTES_MAX);
         } catch (IOException unreadable) {
-            return "";
+            return new byte[0];
         }
     }
 

@@ -1,0 +1,218 @@
+package com.jitrace.acceptance.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Scans, files and requests as people and their programs bring them, at each place that takes them. */
+class OrdinaryInputsIT {
+    private static final Path FORMS = Path.of(
+            System.getProperty("jitrace.root"),
+            "tenant-web/domain/src/test/resources/com/jitrace/app/goods/code/scanned-forms.txt");
+    private static final String JSON = "application/json";
+
+    private static DemoSite site;
+    private static Playwright playwright;
+    private static Browser browser;
+    private static OrganisationClient brand;
+    private static List<String[]> codes;
+
+    @BeforeAll
+    static void start() throws IOException {
+        site = DemoSite.open("inputs");
+        playwright = Playwright.create();
+        browser = ChromiumFinder.launch(playwright);
+        brand = new OrganisationClient(site, site.apiKey("brand-admin"))
+                .first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id");
+        codes = Makers.released(site, brand, brand.id(OrganisationClient.Kind.PRODUCT), 50);
+    }
+
+    @AfterAll
+    static void stop() {
+        playwright.close();
+        site.close();
+    }
+
+    private static List<String> forms(String code, String gtin) throws IOException {
+        return Files.readAllLines(FORMS).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(form -> form.replace("{C}", code)
+                        .replace("{G}", gtin)
+                        .replace("{G13}", gtin.substring(1))
+                        .replace("{lower}", code.toLowerCase(Locale.ROOT))
+                        .replace("{grouped}", code.replaceAll(".{4}(?=.)", "$0 "))
+                        .replace("{dashed}", code.replaceAll(".{5}(?=.)", "$0–"))
+                        .replace(
+                                "{wide}",
+                                code.chars()
+                                        .mapToObj(c -> Character.toString(c + 0xFEE0))
+                                        .collect(Collectors.joining()))
+                        .replace("{GS}", "\035")
+                        .replace("{CR}", "\r")
+                        .replace("{NBSP}", "\u00A0")
+                        .replace("{ZWSP}", "\u200B"))
+                .toList();
+    }
+
+    @Test
+    void eachFormNamesTheSameItemAtEachPlace() throws IOException {
+        String code = codes.get(7)[2];
+        String item = code.substring(0, 5) + "/7";
+        String gate = brand.post(
+                        "/api/v1/gates",
+                        "{\"name\":\"Forms\",\"region\":\"DE-BY\",\"products\":[\""
+                                + brand.id(OrganisationClient.Kind.PRODUCT) + "\"]}")
+                .get("gate")
+                .getAsString();
+        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+            for (String form : forms(code, codes.get(7)[1])) {
+                String query = URLEncoder.encode(form, StandardCharsets.UTF_8);
+                String json = new com.google.gson.JsonPrimitive(form).toString();
+                assertThat(site.send(HttpRequest.newBuilder(URI.create(site.url() + "/verify?code=" + query)))
+                                .headers()
+                                .firstValue("Location")
+                                .orElseThrow())
+                        .as("page " + form)
+                        .endsWithIgnoringCase("/" + code);
+                assertThat(brand.call("POST", "/api/v1/releases", JSON, "{\"codes\":[" + json + "]}")
+                                .body())
+                        .as("goods " + form)
+                        .isEqualTo(brand.call("POST", "/api/v1/releases", JSON, "{\"codes\":[\"" + code + "\"]}")
+                                .body());
+                assertThat(brand.call(
+                                        "POST",
+                                        "/api/v1/imports?act=sell",
+                                        "text/csv",
+                                        "code,region\n" + code + ",DE-HH\n\"" + form + "\",DE-HH")
+                                .body())
+                        .as("file " + form)
+                        .contains("CODE_TWICE");
+                assertThat(brand.call("POST", "/api/v1/gates/" + gate + "/scans", JSON, "{\"code\":" + json + "}")
+                                .body())
+                        .as("gate " + form)
+                        .contains(item);
+                assertThat(brand.get("/api/v1/trace/back?of=" + query).toString())
+                        .as("tracing " + form)
+                        .contains(item);
+                assertThat(desk.page()
+                                .evaluate(
+                                        "q => fetch('/console/search.xhtml?q=' + q).then(answer => answer.url)", query)
+                                .toString())
+                        .as("search " + form)
+                        .contains("item.xhtml", code);
+                assertThat(desk.page()
+                                .evaluate(
+                                        "seen => import('/static/label-text.js').then(reader => reader.codeIn(seen))",
+                                        form))
+                        .as("script " + form)
+                        .isEqualTo(code);
+            }
+        }
+    }
+
+    @Test
+    void aGermanExportIsShownAsItWasReadInThePersonsZone() {
+        String day = LocalDate.now(ZoneOffset.UTC).minusDays(1).format(DateTimeFormatter.ofPattern("dd.MM.uuuu"));
+        String file =
+                "Verkäufe\n\nCode;Bundesland;Ort;Datum;Preis\n%s;Hessen;Gießen;%3$s 10:00;9,90\n%s;Limburg;;%3$s;9,90\nSumme;;;;19,80\n"
+                        .formatted(codes.get(1)[2], codes.get(2)[2], day);
+        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+            assertThat(desk.open("goods")
+                            .click("to-import")
+                            .page()
+                            .getByTestId("import-zone")
+                            .inputValue())
+                    .isNotEmpty();
+            desk.shown("inputs-file")
+                    .fill("import-zone", "Europe/Berlin")
+                    .upload(
+                            "file",
+                            new FilePayload("sales.csv", "text/csv", file.getBytes(Charset.forName("windows-1252"))))
+                    .click("import-check")
+                    .shown("inputs-reading");
+            assertThat(desk.page().getByTestId("import-reading").innerText())
+                    .contains("Gießen, Hesse", "not used: Preis", "Europe/Berlin", "Row 6 is a total");
+            assertThat(desk.page().getByTestId("bad-row").innerText()).isEqualTo("5");
+            desk.fill("mend-value", "Bayern").click("mend").click("import-commit");
+            assertThat(desk.page().getByTestId("import-receipt").innerText()).contains("2 items");
+        }
+    }
+
+    @Test
+    void templatesAreInputsAndAProductChangesOnlyWhereSomethingIsSaid() throws IOException {
+        for (String language : List.of("en", "zh")) {
+            assertThat(brand.call(
+                                    "POST",
+                                    "/api/v1/imports?act=sell",
+                                    "text/csv",
+                                    template("movements-" + language) + codes.get(3)[2] + ",上海,,,,")
+                            .body())
+                    .contains("\"good\":1");
+            assertThat(brand.call(
+                                    "POST",
+                                    "/api/v1/partrecords/imports",
+                                    "text/csv",
+                                    template("parts-" + language) + "x,,")
+                            .body())
+                    .contains("part.file-codes");
+            brand.post(
+                    "/api/v1/products",
+                    "text/csv",
+                    template("catalogue-" + language).strip() + ",wine.kind,wine.alcohol,wine.volume\n9 506000 880112,"
+                            + language + ",Dry,White,\"12,50 %\",750 ml");
+        }
+        assertThat(brand.post("/api/v1/products", "{\"gtin\":\"9506000880112\",\"name\":\"New\",\"descripton\":\"\"}")
+                        .get("ignored"))
+                .hasToString("[\"descripton\"]");
+        assertThat(Makers.row(brand.get("/api/v1/products"), "name", "New").toString())
+                .contains("\"Dry\"", "\"white\"", "\"12.5\"", "\"750\"");
+    }
+
+    private static String template(String name) throws IOException {
+        return site.send(HttpRequest.newBuilder(URI.create(site.url() + "/static/templates/" + name + ".csv")))
+                .body();
+    }
+
+    @Test
+    void aSaleKeepsItsTimeAndNothingIsIgnoredInSilence() throws IOException {
+        Instant at = Instant.now().minus(Duration.ofDays(2));
+        String sale = "{\"codes\":[\"" + codes.get(4)[2]
+                + "\"],\"region\":\"%s\",\"city\":\"Kassel\",\"at\":\"%s\",\"till\":3}";
+        assertThat(brand.call("POST", "/api/v1/sales", JSON, sale.formatted("DE-XX", at))
+                        .body())
+                .contains("PLACE");
+        assertThat(brand.call("POST", "/api/v1/sales", JSON, sale.formatted("DE-HE", "2020-01-01"))
+                        .body())
+                .contains("capture.time-window");
+        assertThat(brand.post("/api/v1/sales", sale.formatted("Hessen", at)).get("ignored"))
+                .hasToString("[\"till\"]");
+        brand.settle();
+        assertThat(site.send(HttpRequest.newBuilder(
+                                URI.create(site.url() + "/api/v1/items/" + codes.get(4)[1] + "/" + codes.get(4)[2])))
+                        .body())
+                .contains("DE-HE", at.toString().substring(0, 10));
+        assertThat(brand.call("GET", "/api/v1/stock?state=sold", JSON, "").body())
+                .contains("FILTER");
+    }
+}

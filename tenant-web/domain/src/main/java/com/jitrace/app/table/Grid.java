@@ -1,0 +1,158 @@
+package com.jitrace.app.table;
+
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Collects the rows of a sheet that have a value, and finds the table among them. */
+final class Grid {
+    /** The header is among so many first rows. */
+    static final int HEAD_ROWS_MAX = 30;
+
+    /** The last row of a spreadsheet. */
+    private static final int LINE_MAX = 1 << 20;
+
+    private static final Set<String> TOTALS =
+            Set.of("total", "totals", "grandtotal", "sum", "summe", "gesamt", "gesamtergebnis", "totale", "合计", "总计");
+
+    private final TableKind kind;
+    private final boolean placed;
+    private final List<List<String>> rows = new ArrayList<>();
+    private final List<Integer> lines = new ArrayList<>();
+    private final List<Sentence> notes = new ArrayList<>();
+
+    /** @param placed whether cells know their column; in a text, a row of another length may have shifted */
+    Grid(TableKind kind, boolean placed) {
+        this.kind = kind;
+        this.placed = placed;
+    }
+
+    void add(int line, List<String> cells) throws UnreadableTable {
+        if (cells.stream().allMatch(cell -> tidy(cell).isEmpty())) {
+            return;
+        }
+        if (cells.stream().skip(kind.columnsMax()).anyMatch(cell -> !cell.isBlank())) {
+            throw new UnreadableTable("table.too-many-columns", line, kind.columnsMax());
+        }
+        if (rows.size() > kind.rowsMax() + HEAD_ROWS_MAX || line > LINE_MAX) {
+            throw new UnreadableTable("table.too-many-rows", kind.rowsMax());
+        }
+        rows.add(cells.stream().limit(kind.columnsMax()).map(Grid::tidy).toList());
+        lines.add(Math.max(line, lines.isEmpty() ? 1 : lines.getLast() + 1));
+    }
+
+    int size() {
+        return rows.size();
+    }
+
+    void note(Sentence note) {
+        notes.add(note);
+    }
+
+    /** Without blanks around it, and without the formula with which exports protect leading zeros. */
+    private static String tidy(String cell) {
+        int from = 0;
+        int to = cell.length();
+        while (from < to && isBlank(cell.charAt(from))) {
+            from++;
+        }
+        while (from < to && isBlank(cell.charAt(to - 1))) {
+            to--;
+        }
+        boolean guarded = cell.startsWith("=\"", from) && cell.indexOf('"', from + 2) == to - 1;
+        return guarded ? tidy(cell.substring(from + 2, to - 1)) : cell.substring(from, to);
+    }
+
+    private static boolean isBlank(char c) {
+        return c <= ' ' || Character.isSpaceChar(c) || c == '\u200B' || c == '\uFEFF';
+    }
+
+    /** How much the best row looks like a header of this kind; for the choice among separators and sheets. */
+    int likeness() {
+        return rows.isEmpty()
+                ? 0
+                : likeness(headerRow()) * 2 + (rows.get(headerRow()).size() > 1 ? 1 : 0);
+    }
+
+    private int likeness(int row) {
+        int names = (int) rows.get(row).stream().filter(kind.isColumn()).count();
+        boolean aboveKey =
+                names > 0 && row + 1 < rows.size() && rows.get(row + 1).stream().anyMatch(kind.isKey());
+        return 2 * names + (aboveKey ? 1 : 0);
+    }
+
+    private boolean isData(int row) {
+        return likeness(row) == 0 && rows.get(row).stream().anyMatch(kind.isKey());
+    }
+
+    private int headerRow() {
+        int best = 0;
+        for (int row = 1; row < Math.min(rows.size(), HEAD_ROWS_MAX) && !isData(row); row++) {
+            best = likeness(row) > likeness(best) ? row : best;
+        }
+        return best;
+    }
+
+    Table table() throws UnreadableTable {
+        if (rows.isEmpty()) {
+            throw new UnreadableTable("table.empty");
+        }
+        int head = headerRow();
+        if (isData(head)) {
+            throw new UnreadableTable("table.no-header", lines.get(head));
+        }
+        if (head > 0) {
+            note(Sentence.of("table.title", lines.get(head)));
+        }
+        int end = rows.size();
+        if (end > head + 1 && isTotal(rows.getLast())) {
+            note(Sentence.of("table.total", lines.get(--end)));
+        }
+        List<List<String>> body = rows.subList(head + 1, end);
+        if (body.size() > kind.rowsMax()) {
+            throw new UnreadableTable("table.too-many-rows", kind.rowsMax());
+        }
+        int named = filled(rows.get(head));
+        int width = placed
+                ? Math.max(named, body.stream().mapToInt(List::size).max().orElse(0))
+                : rows.get(head).size();
+        boolean even = body.size() > 1
+                && body.stream().allMatch(row -> row.size() == body.getFirst().size() && filled(row) <= width);
+        return new Table(
+                sized(rows.get(head), width),
+                body.stream()
+                        .map(row -> placed || (row.size() >= named && (even || row.size() <= width))
+                                ? sized(row, width)
+                                : row)
+                        .toList(),
+                lines.subList(head + 1, end),
+                notes);
+    }
+
+    private boolean isTotal(List<String> row) {
+        return row.stream().noneMatch(kind.isKey())
+                && row.stream()
+                        .filter(cell -> !cell.isEmpty())
+                        .limit(1)
+                        .anyMatch(cell -> TOTALS.contains(Spelling.fold(cell)));
+    }
+
+    private static int filled(List<String> row) {
+        int size = row.size();
+        while (size > 0 && row.get(size - 1).isEmpty()) {
+            size--;
+        }
+        return size;
+    }
+
+    private static List<String> sized(List<String> row, int width) {
+        return row.size() == width
+                ? row
+                : IntStream.range(0, width)
+                        .mapToObj(column -> Table.cell(row, column))
+                        .toList();
+    }
+}

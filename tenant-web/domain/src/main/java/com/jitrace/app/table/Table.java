@@ -1,0 +1,127 @@
+package com.jitrace.app.table;
+
+import com.jitrace.app.text.Sentence;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVPrinter;
+import org.apache.commons.csv.CSVRecord;
+
+/**
+ * The rows below a header. Columns keep their places; one without a name has the header "".
+ *
+ * @param lines for each row, the number that a spreadsheet program shows beside it
+ * @param notes what the reader decided or left out, for the person who brought the file
+ */
+public record Table(List<String> header, List<List<String>> rows, List<Integer> lines, List<Sentence> notes) {
+    /** Marks a note in the stored text; no cell has this character. */
+    private static final String NOTE = "\u0001";
+
+    private static final Pattern ERROR =
+            Pattern.compile("#(N/A|NV|(DIV/0|VALUE|WERT|REF|BEZUG|NUM|ZAHL|NULL|SPILL|CALC)!|NAME\\?)");
+
+    public Table {
+        header = List.copyOf(header);
+        rows = List.copyOf(rows);
+        lines = List.copyOf(lines);
+        notes = List.copyOf(notes);
+    }
+
+    /** The spreadsheet's number of a row, the first below the header being 1. */
+    public int line(int row) {
+        return lines.get(row - 1);
+    }
+
+    /** The cell, or "" when the row has none there. */
+    public static String cell(List<String> row, int column) {
+        return column >= 0 && column < row.size() ? row.get(column) : "";
+    }
+
+    public boolean hasValues(int column) {
+        return rows.stream().anyMatch(row -> !cell(row, column).isEmpty());
+    }
+
+    /** The header of a column, or its number if it has none. */
+    public String name(int column) {
+        return header.get(column).isEmpty() ? "#" + (column + 1) : header.get(column);
+    }
+
+    /** The notes, and one that names the columns which have values and are not used. */
+    public List<Sentence> notes(IntPredicate used) {
+        String unused = IntStream.range(0, header.size())
+                .filter(column -> !used.test(column) && hasValues(column))
+                .mapToObj(this::name)
+                .collect(Collectors.joining(", "));
+        return unused.isEmpty()
+                ? notes
+                : Stream.concat(notes.stream(), Stream.of(Sentence.of("table.unused", unused)))
+                        .toList();
+    }
+
+    /** Refuses the errors of formulas in the used columns, which would else pass as texts. */
+    public void refuseErrors(IntPredicate used) throws UnreadableTable {
+        for (int row = 1; row <= rows.size(); row++) {
+            for (int column = 0; column < header.size(); column++) {
+                String cell = cell(rows.get(row - 1), column);
+                if (cell.startsWith("#")
+                        && used.test(column)
+                        && ERROR.matcher(cell).matches()) {
+                    throw new UnreadableTable("table.error-cell", line(row), name(column), cell);
+                }
+            }
+        }
+    }
+
+    public Table withRows(List<List<String>> changed) {
+        return new Table(header, changed, lines, notes);
+    }
+
+    /** The form in which a table is stored: CSV with each row in its line, and the notes at the end. */
+    public String text() {
+        StringBuilder out = new StringBuilder();
+        try (CSVPrinter printer = new CSVPrinter(out, CSVFormat.RFC4180)) {
+            printer.printRecord(header);
+            for (int i = 0; i < rows.size(); i++) {
+                out.append("\n".repeat(lines.get(i) - (i == 0 ? 1 : lines.get(i - 1)) - 1));
+                printer.printRecord(rows.get(i));
+            }
+            for (Sentence note : notes) {
+                printer.printRecord(Stream.concat(Stream.of(NOTE, note.key()), note.arguments().stream())
+                        .toList());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("a string takes everything", e);
+        }
+        return out.toString();
+    }
+
+    /** Reads what {@link #text} wrote. */
+    public static Table parse(String text) {
+        List<List<String>> rows = new ArrayList<>();
+        List<Integer> lines = new ArrayList<>();
+        List<Sentence> notes = new ArrayList<>();
+        try (CSVParser parser = CSVParser.parse(text, CSVFormat.RFC4180)) {
+            for (CSVRecord line : parser) {
+                List<String> cells = line.toList();
+                if (cells.size() > 1 && cells.getFirst().equals(NOTE)) {
+                    notes.add(new Sentence(cells.get(1), cells.subList(2, cells.size())));
+                } else if (!text.startsWith("\n", (int) line.getCharacterPosition())
+                        && !text.startsWith("\r", (int) line.getCharacterPosition())) {
+                    rows.add(cells);
+                    lines.add((int) line.getRecordNumber());
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("a stored table is CSV", e);
+        }
+        return new Table(rows.getFirst(), rows.subList(1, rows.size()), lines.subList(1, lines.size()), notes);
+    }
+}

@@ -1,0 +1,26 @@
+package com.jitrace.app.table;
+
+import java.util.function.Predicate;
+
+/**
+ * The limits of one kind of file, and the signs by which its header is found among titles and sheets.
+ *
+ * @param isColumn whether a text names a column of this kind
+ * @param isKey whether a text is what rows of this kind are about
+ */
+public record TableKind(
+        int bytesMax, int rowsMax, int columnsMax, Predicate<String> isColumn, Predicate<String> isKey) {
+    private static final int MEGABYTE = 1 << 20;
+
+    /** Reads CSV, tab-separated text or a workbook (XLSX), whatever the file is called. Large files need one of the {@link TableSlots}. */
+    public Table read(byte[] bytes) throws UnreadableTable {
+        if (bytes.length > bytesMax) {
+            throw tooLarge();
+        }
+        return (Spreadsheet.looksLike(bytes) ? Spreadsheet.read(bytes, this) : SeparatedText.read(bytes, this)).table();
+    }
+
+    public UnreadableTable tooLarge() {
+        return new UnreadableTable("table.too-large", bytesMax / MEGABYTE, rowsMax);
+    }
+}

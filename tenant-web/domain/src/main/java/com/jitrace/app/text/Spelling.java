@@ -1,0 +1,47 @@
+package com.jitrace.app.text;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Removes the differences between two spellings that a reader does not mean. */
+public final class Spelling {
+    private static final int NAME_CHARACTERS_MAX = 80;
+    private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
+    private static final Pattern DASH = Pattern.compile("[\\p{Pd}−]");
+
+    private Spelling() {}
+
+    /** The text with ordinary blanks, dashes and widths, and without invisible characters. */
+    public static String plain(String text) {
+        String visible = INVISIBLE
+                .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll("");
+        return DASH.matcher(visible).replaceAll("-").strip();
+    }
+
+    /** The first 80 characters of a name without accents, case and punctuation. */
+    public static String fold(String name) {
+        String cut = name.strip();
+        StringBuilder folded = new StringBuilder();
+        for (char c : Normalizer.normalize(
+                        cut.substring(0, Math.min(cut.length(), NAME_CHARACTERS_MAX)), Normalizer.Form.NFKD)
+                .toLowerCase(Locale.ROOT)
+                .toCharArray()) {
+            switch (c) {
+                case 'ß' -> folded.append("ss");
+                case 'æ' -> folded.append("ae");
+                case 'ø' -> folded.append('o');
+                case 'ł' -> folded.append('l');
+                case 'đ' -> folded.append('d');
+                case 'ı' -> folded.append('i');
+                default -> {
+                    if (Character.isLetterOrDigit(c)) {
+                        folded.append(c);
+                    }
+                }
+            }
+        }
+        return folded.toString();
+    }
+}

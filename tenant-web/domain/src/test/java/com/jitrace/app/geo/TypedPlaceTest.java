@@ -1,0 +1,74 @@
+package com.jitrace.app.geo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedPlaceTest {
+    @ParameterizedTest
+    @CsvSource({
+        "Hessen,,DE-HE",
+        "Bayern,Landshut,DE-BY",
+        "Piemonte,,IT-21",
+        "广东省,,CN-GD",
+        "Muenchen,,DE-BY",
+        "Limburg,Maastricht,NL-LI",
+        ",Torino,IT-21",
+        ",Bombay,IN-MH",
+        ",Warszawa,PL-14",
+        ",Lyon,FR-ARA",
+        "Limburg,,",
+        ",Moskva,",
+        ",Straßburg,",
+        ",Landsh,",
+        "China,,",
+        "DE-XX,,",
+        "NRW,,"
+    })
+    void aPlaceIsCertainOrAQuestion(@Nullable String region, @Nullable String city, @Nullable String code) {
+        assertThat(new TypedPlace(Objects.toString(region, ""), Objects.toString(city, "")).certain())
+                .isEqualTo(Optional.ofNullable(code));
+    }
+
+    /** The file says how the list was made. */
+    @Test
+    void theLargestCitiesLeadToTheirRegionOrToAQuestionInEachLanguage() throws IOException {
+        List<String> wrong = new ArrayList<>();
+        Map<String, Integer> counts = new TreeMap<>();
+        try (InputStream in = Objects.requireNonNull(TypedPlaceTest.class.getResourceAsStream("largest-cities.txt"))) {
+            new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(";"))
+                    .forEach(city -> Arrays.stream(city).skip(1).forEach(name -> {
+                        TypedPlace place = new TypedPlace("", name);
+                        place.certain()
+                                .filter(region -> !region.equals(city[0]))
+                                .ifPresent(region -> wrong.add(name + " " + region));
+                        counts.merge(
+                                place.certain().isPresent()
+                                        ? "certain"
+                                        : place.candidates().contains(city[0]) ? "offered" : "asked",
+                                1,
+                                Integer::sum);
+                    }));
+        }
+        System.out.println("names of the largest cities: " + counts);
+        assertThat(wrong).isEmpty();
+        assertThat(counts.getOrDefault("certain", 0) + counts.getOrDefault("offered", 0))
+                .isGreaterThan(400);
+    }
+}

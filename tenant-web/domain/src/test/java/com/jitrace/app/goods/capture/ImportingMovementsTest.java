@@ -1,0 +1,116 @@
+package com.jitrace.app.goods.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.text.Sentence;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ImportingMovementsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
+    private final MovingItems moving = APPLICATION.the(MovingItems.class);
+
+    private ImportingMovements.DryRun read(String act, String text) {
+        return (ImportingMovements.DryRun) importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC);
+    }
+
+    private int recorded(String act, String text) {
+        ImportingMovements.DryRun run = read(act, text);
+        assertThat(run.faults()).isEmpty();
+        return ((ImportingMovements.Receipt) importing.commit(run.id(), false)).items();
+    }
+
+    private static String status(TestChannel wine, String ref, int index) {
+        return wine.asBrand(() -> APPLICATION.the(KnownItems.class).find(ref, index))
+                .orElseThrow()
+                .state()
+                .status();
+    }
+
+    private static PackingItems.Packed pack(TestChannel wine, int first, String sscc) {
+        return wine.asBrand(() -> APPLICATION
+                .the(PackingItems.class)
+                .pack(wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty()));
+    }
+
+    @Test
+    void casesAreShippedToAPartnerByNameAndReceivedAndSoldByTheirLabels() {
+        TestChannel wine = TestChannel.of("Wine in cases");
+        String one = Sscc.withCheck("39506000000002501").value();
+        String other = Sscc.withCheck("39506000000002502").value();
+        pack(wine, 0, one);
+        assertThat(pack(wine, 6, one).toString()).contains("capture.sscc-in-use");
+        pack(wine, 6, other);
+        APPLICATION.settle();
+        String name = APPLICATION.the(Partners.class).all(wine.brand().id()).stream()
+                .filter(partner -> partner.partyId().equals(wine.shop().party(wine.brand())))
+                .findFirst()
+                .orElseThrow()
+                .name();
+        String file = "SSCC;Partner;Region\n]C100%s;%3$s;Hessen\n%s;%3$s;Hessen"
+                .formatted(one, other, name.toUpperCase(Locale.ROOT));
+        assertThat(wine.asBrand(() -> recorded("ship", file))).isEqualTo(12);
+        APPLICATION.settle();
+        assertThat(wine.asShop(() -> recorded("receive", file))).isEqualTo(12);
+        APPLICATION.settle();
+        String sale = "code,region\n" + one + ",DE-HH\n";
+        ImportingMovements.DryRun twice = wine.asShop(() -> read("sell", sale + wine.code(1) + ",DE-HH"));
+        assertThat(twice.faults()).extracting(RowFault::code).containsExactly("UNIT_TWICE");
+        assertThat(twice.preview().notes()).contains(Sentence.of("table.opened", one));
+        assertThat(wine.asShop(() -> recorded("sell", sale))).isEqualTo(6);
+        wine.sell(new Selection.Codes(List.of(other, wine.code(7))));
+        assertThat(List.of(0, 5, 6, 11, 12))
+                .map(index -> status(wine, wine.ref(), index))
+                .containsExactly("sold", "sold", "sold", "sold", "released");
+    }
+
+    @Test
+    void scatteredCodesAreDividedIntoEntriesAndAnotherKeyboardIsNamed() {
+        TestChannel wine = TestChannel.of("Scattered wine");
+        OrganisationId brand = wine.brand().id();
+        String ref = wine.brand().codes(wine.product(), 8_400);
+        List<Code> codes = APPLICATION
+                .the(Databases.class)
+                .of(brand, session -> APPLICATION.the(CodeLookup.class).codes(session, brand, ref, 0, 8_399));
+        ResolvedSelection some = APPLICATION
+                .the(SelectionResolver.class)
+                .asItems(
+                        brand,
+                        new Selection.Codes(IntStream.range(0, 4_200)
+                                .mapToObj(i -> codes.get(2 * i).value())
+                                .toList()));
+        assertThat(some.troubles()).isEmpty();
+        assertThat(some.shares()).extracting(BrandShare::count).containsExactly(1_500, 1_500, 1_200);
+        String swapped = codes.stream()
+                .map(Code::value)
+                .filter(code ->
+                        !code.equals(swapped(code)) && Code.read(swapped(code)).isEmpty())
+                .map(ImportingMovementsTest::swapped)
+                .findFirst()
+                .orElseThrow();
+        assertThat(wine.asBrand(() -> moving.sell(new Selection.Codes(List.of(swapped)), TestChannel.LYON))
+                        .toString())
+                .contains("capture.keyboard");
+        assertThat(wine.asBrand(() -> read("release", "code\n" + swapped)).faults())
+                .extracting(RowFault::textKey)
+                .containsExactly("capture.keyboard");
+    }
+
+    private static String swapped(String code) {
+        return code.replace('Y', '_').replace('Z', 'Y').replace('_', 'Z');
+    }
+}

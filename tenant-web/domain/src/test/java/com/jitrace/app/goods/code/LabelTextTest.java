@@ -1,0 +1,98 @@
+package com.jitrace.app.goods.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.capture.Selection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class LabelTextTest {
+    private static final String GTIN = "09506000149271";
+
+    private final Random chance = new Random(25);
+
+    private static List<String> forms(String code, String gtin) throws IOException {
+        try (InputStream in = Objects.requireNonNull(LabelTextTest.class.getResourceAsStream("scanned-forms.txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(form -> form.replace("{C}", code)
+                            .replace("{G}", gtin)
+                            .replace("{G13}", gtin.substring(1))
+                            .replace("{lower}", code.toLowerCase(Locale.ROOT))
+                            .replace("{grouped}", code.replaceAll(".{4}(?=.)", "$0 "))
+                            .replace("{dashed}", code.replaceAll(".{5}(?=.)", "$0–"))
+                            .replace(
+                                    "{wide}",
+                                    code.chars()
+                                            .mapToObj(c -> Character.toString(c + 0xFEE0))
+                                            .collect(Collectors.joining()))
+                            .replace("{GS}", "\035")
+                            .replace("{CR}", "\r")
+                            .replace("{NBSP}", "\u00A0")
+                            .replace("{ZWSP}", "\u200B"))
+                    .toList();
+        }
+    }
+
+    private String some(String signs, int length) {
+        return chance.ints(length, 0, signs.length())
+                .mapToObj(at -> signs.substring(at, at + 1))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void anyCodeInAnyFormIsTheSameCodeAlsoAmongPastedLines() throws IOException {
+        for (int i = 0; i < 200; i++) {
+            Code code = Code.withCheck(List.of("21", "01", "10", "7F").get(i % 4) + some(CrockfordBase32.ALPHABET, 17));
+            for (String form : forms(code.value(), GTIN)) {
+                assertThat(Selection.Codes.of(form + "\n" + form).typed())
+                        .as(form)
+                        .map(LabelText::code)
+                        .containsExactly(Optional.of(code), Optional.of(code));
+            }
+        }
+    }
+
+    @Test
+    void ofTwoLabelsInALineNeitherIsLost() {
+        for (String before : List.of("", "(01)" + GTIN + "(21)", "01" + GTIN + "21", "https://id.example/c/")) {
+            Code one = Code.withCheck("7F3KQ00000000000001");
+            Code other = Code.withCheck("7F3KQ00000000000002");
+            assertThat(Selection.Codes.of(before + one + " " + before + other).typed())
+                    .map(LabelText::code)
+                    .containsExactly(Optional.of(one), Optional.of(other));
+        }
+    }
+
+    @Test
+    void aLabelKeepsItsGtinAndItsTypingErrorForTheVerdict() {
+        assertThat(LabelText.of("(01)" + GTIN + " (21)ABC")).isEqualTo(new LabelText(GTIN, "ABC", ""));
+    }
+
+    @Test
+    void anotherKeyboardIsNoticedButNotCorrected() {
+        Code code = Code.withCheck("7F3KY00000000000001");
+        for (String seen : List.of(
+                code.value().replace('Y', 'Z'), code.value().replace('0', 'à').replace('7', 'è'))) {
+            assertThat(LabelText.code(seen)).isEmpty();
+            assertThat(LabelText.onOtherKeyboards(seen)).contains(code);
+        }
+    }
+
+    @Test
+    void anyTextGivesPartsOfTheRightForm() {
+        for (int i = 0; i < 5_000; i++) {
+            LabelText read = LabelText.of(some("00011122()/|]c%: \035\ud800", chance.nextInt(70)));
+            assertThat(read.gtin() + "/" + read.sscc()).matches("(\\d{14})?/(\\d{18})?");
+        }
+    }
+}

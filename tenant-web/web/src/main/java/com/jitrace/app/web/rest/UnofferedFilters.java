@@ -1,0 +1,29 @@
+package com.jitrace.app.web.rest;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.ext.Provider;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Refuses a filter that a list of goods does not have, since the client would take the whole list for the filtered one. */
+@Provider
+public class UnofferedFilters implements ContainerRequestFilter {
+    private static final Pattern LISTS = Pattern.compile("/?(stock|products|batches|submissions)/?");
+    private static final List<String> FILTERS =
+            List.of("since", "until", "batch", "state", "status", "product", "gtin");
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        if (request.getMethod().equals("GET")
+                && LISTS.matcher(request.getUriInfo().getPath()).matches()) {
+            for (String filter : FILTERS) {
+                if (request.getUriInfo().getQueryParameters().containsKey(filter)) {
+                    throw Requests.refuse(
+                            "FILTER",
+                            "This list has no filter \"" + filter + "\". Leave it out and choose among the rows.");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+// Finds an item's code in what a scanner or the camera read, by the rules of LabelText.java.
+const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+const LENGTH = 20;
+const ITEM_LINK = /\/(?:01\/\d{8,14}(?:\/(?:22|10)\/[^/]+){0,2}\/21|c(?!\/.*\/21\/))\/([^/]+)/i;
+const ELEMENT = /^(?:00\d{18}|0[123]\d{14}|1[1-9]\d{6}|20\d{2}|3[1-6]\d{8}|41\d{14}|21.{0,20})/;
+
+const tidy = text => text.replace(/[\s|-]|%20/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');
+
+/** The check symbol makes the sum of a code zero (docs/spec/codes.md). */
+const isWellFormed = code => [...code].every(symbol => ALPHABET.includes(symbol)) && [...code].reduce((sum, symbol) => {
+  const next = (sum ^ ALPHABET.indexOf(symbol)) << 1;
+  return next & 32 ? next ^ 0x25 : next;
+}, 0) === 0;
+
+function behindLostSeparator(rest) {
+  for (let at = rest.length - LENGTH - 2; at > 0; at--) {
+    const serial = rest.slice(at + 2, at + 2 + LENGTH);
+    if (rest.startsWith('21', at) && isWellFormed(tidy(serial))) return [serial];
+  }
+  return [];
+}
+
+function unbracketed(text) {
+  const elements = [];
+  const others = [];
+  for (let rest of text.split('|')) {
+    for (let found; (found = rest.match(ELEMENT)); rest = rest.slice(found[0].length)) elements.push(found[0]);
+    if (rest) others.push(rest);
+  }
+  if (others.length && !elements.some(one => one.startsWith('01'))) return [];
+  const serials = elements.filter(one => one.startsWith('21')).map(one => one.slice(2));
+  return serials.length ? serials : others.flatMap(behindLostSeparator);
+}
+
+/** The code in its canonical form; a text without one gives something that is no code. */
+export function codeIn(seen) {
+  const text = seen.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/[\p{Pd}\u2212]/gu, '-').trim()
+    .replace(/[<{[](?:GS|FNC1)[>}\]]|[\x1d\u241d~^]/gi, '|')
+    .replace(/^[\x00-\x20'"‘“„<]*(?:\][A-Za-z][0-9A-Za-z])?|[\x00-\x20'"’”“>.,;。]{1,8}$/g, '');
+  const link = text.split(/[?#]/)[0].match(ITEM_LINK);
+  if (link) return tidy(link[1]);
+  const tight = text.replace(/^[\p{L} ./]{1,24}:(?!\/)/u, '').replace(/[\s-]/g, '');
+  const serials = tight.startsWith('(') ? [...tight.matchAll(/\(21\)([^(|]*)/g)].map(found => found[1])
+    : tight.length > LENGTH + 1 ? unbracketed(tight) : [];
+  return tidy(serials.length === 1 ? serials[0] : tight);
+}
