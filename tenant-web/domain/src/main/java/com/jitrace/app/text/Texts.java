@@ -17,6 +17,7 @@ public final class Texts {
             "console",
             "delivery",
             "goods",
+            "inputs",
             "insight",
             "owner",
             "paper",
