@@ -10,6 +10,8 @@
     <class>com.jitrace.app.organisation.account.Invitation</class>
     <class>com.jitrace.app.organisation.account.PasswordLink</class>
     <class>com.jitrace.app.organisation.account.KeptSession</class>
+    <class>com.jitrace.app.organisation.account.Mailbox</class>
+    <class>com.jitrace.app.organisation.mail.QueuedMail</class>
     <class>com.jitrace.app.governance.Application</class>
     <class>com.jitrace.app.governance.PartnerRequest</class>
     <class>com.jitrace.app.governance.Proposal</class>

@@ -14,7 +14,7 @@ import java.util.Map;
 /** Starts the product inside the test's process, on a free port and with a folder of its own. */
 public final class Running {
     /** For servers that run for minutes: they need half the processor time to start, and are slower later. */
-    static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m";
+    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m";
 
     private static final Map<String, String> DEMO = Map.of("JITRACE_DEMO", "true");
 

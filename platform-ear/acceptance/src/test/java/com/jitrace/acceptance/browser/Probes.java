@@ -22,6 +22,7 @@ final class Probes {
             Map.entry("/api/v1/exports/links/{token}", "the token is a secret; it is no id"),
             Map.entry("/api/v1/applications/keys/{key}", "the key is a secret; it is no id"),
             Map.entry("/api/v1/people/invitations", "names a new account"),
+            Map.entry("/api/v1/people/invitations/{login}", "names a sign-in name: see LinksOfPeopleTest"),
             Map.entry("/api/v1/people/keys", "makes a new key"),
             Map.entry(
                     "/api/v1/partners/invitations",
@@ -94,6 +95,8 @@ final class Probes {
             post("/api/v1/people/{id}/disablings", "{}", Kind.ACCOUNT),
             post("/api/v1/people/{id}/enablings", "{}", Kind.ACCOUNT),
             post("/api/v1/password-links/accounts/{id}", "{}", Kind.ACCOUNT),
+            post("/api/v1/people/keys/{id}/rotations", "{}", Kind.KEY),
+            post("/api/v1/people/keys/{id}/revocations", "{}", Kind.KEY),
             new Probe("DELETE", "/api/v1/people/keys/{id}", "/api/v1/people/keys/ID", JSON, "", Kind.KEY),
             new Probe(
                     "DELETE",

@@ -28,7 +28,8 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
             Optional<String> publicUrl,
             Optional<String> nameServer,
             Proxies proxies,
-            Monitors monitors) {
+            Monitors monitors,
+            MailServer mail) {
         public Web {
             publicUrl = publicUrl.map(url -> url.replaceFirst("/+$", ""));
             publicUrl
@@ -48,7 +49,7 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
         }
 
         public Web on(int chosenPort) {
-            return new Web(bind, chosenPort, publicUrl, nameServer, proxies, monitors);
+            return new Web(bind, chosenPort, publicUrl, nameServer, proxies, monitors, mail);
         }
 
         /** A likely mistake that does not prevent the start. The server speaks plain HTTP, so a proxy ends the TLS of the public address. */
@@ -236,7 +237,8 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
                 optional(lookUp, "JITRACE_BASE_URL"),
                 optional(lookUp, "JITRACE_NAME_SERVER"),
                 Proxies.read(or(lookUp, "JITRACE_PROXIES", "")),
-                new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")));
+                new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")),
+                MailServer.read(lookUp));
         PluginRules plugins = new PluginRules(
                 root.resolve(
                         or(lookUp, "JITRACE_PLUGINS", home.resolve("plugins").toString())),

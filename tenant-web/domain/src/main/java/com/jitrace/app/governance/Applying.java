@@ -1,7 +1,7 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.ConfusableNames;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -13,7 +13,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Takes applications of brands for admission. Everyone can apply, so an application creates only one row. */
@@ -48,7 +48,7 @@ public class Applying {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final Invitations invitations;
+    private final MailingApplicants mailing;
     private final Clock clock;
     private final RandomGenerator chance;
 
@@ -56,17 +56,22 @@ public class Applying {
     Applying(
             Databases databases,
             Organisations organisations,
-            Invitations invitations,
+            MailingApplicants mailing,
             Clock clock,
             RandomGenerator chance) {
         this.databases = databases;
         this.organisations = organisations;
-        this.invitations = invitations;
+        this.mailing = mailing;
         this.clock = clock;
         this.chance = chance;
     }
 
-    public Outcome apply(BrandRequest wish) {
+    /**
+     * A sign-in name that is taken is accepted, because the answer must not tell which names exist; an admitted brand then chooses another.
+     *
+     * @param to where the applicant wants mail about it
+     */
+    public Outcome apply(BrandRequest wish, Optional<Recipient> to) {
         List<String> faults = new ArrayList<>(wish.faults());
         if (faults.isEmpty()) {
             faults.addAll(collisions(wish));
@@ -87,9 +92,15 @@ public class Applying {
             if (waiting(session).size() >= OPEN_MAX) {
                 return new NotApplied(List.of("apply.full"));
             }
+            Optional<String> refusal = to.flatMap(recipient -> mailing.refusal(session, recipient));
+            if (refusal.isPresent()) {
+                return new NotApplied(List.of(refusal.get()));
+            }
             String id = OrganisationId.random(chance).value();
-            session.persist(new Application(id, reference.toString(), token, wish, clock.millis())
-                    .followedBy(Secrets.sha256(key)));
+            Application application = new Application(id, reference.toString(), token, wish, clock.millis())
+                    .followedBy(Secrets.sha256(key));
+            session.persist(application);
+            to.ifPresent(recipient -> mailing.received(session, application, key, recipient));
             return new Applied(reference.toString(), token, key);
         });
     }
@@ -102,12 +113,6 @@ public class Applying {
         }
         if (overlapsABrand(wish.prefixes())) {
             faults.add("apply.prefixes-taken");
-        }
-        String login = wish.login().toLowerCase(Locale.ROOT);
-        if (!invitations.isFree(login)
-                || databases.control(
-                        session -> waiting(session).stream().anyMatch(known -> login.equals(known.login())))) {
-            faults.add("team.login-taken");
         }
         return faults;
     }

@@ -120,7 +120,8 @@ public class FollowingApplication {
                 stage,
                 databases.control(session -> signatures(session, found.proposal())),
                 chain.genesis().operatorThreshold(),
-                invitations.isFree(found.login()));
+                // anyone can apply, so only an admitted brand learns whether a name exists
+                found.state() != Application.State.ADMITTED || invitations.isFree(found.login()));
     }
 
     private boolean hasAccount(Application admitted) {

@@ -94,7 +94,10 @@ public class InvitingPartners {
         if (requests().size() >= REQUESTS_MAX) {
             return new NotInvited("partners.too-many");
         }
-        Organisation partner = organisations.register(Organisation.Kind.PARTNER, name, null, "");
+        Organisation partner = organisations.registerNewPartner(name).orElse(null);
+        if (partner == null) {
+            return new NotInvited("apply.name-taken");
+        }
         ask(admin, partner.id());
         String token = invitations.invite(
                 partner.id(), new Invitee(login, name, Set.of(Role.DISTRIBUTOR), true), admin.accountId());

@@ -24,6 +24,9 @@ public class JudgingApplications {
     private final Admission admission;
 
     @Inject
+    private MailingApplicants applicants;
+
+    @Inject
     @SuppressWarnings("NullAway.Init")
     JudgingApplications(
             Databases databases,
@@ -112,7 +115,7 @@ public class JudgingApplications {
             Application application = session.find(Application.class, id, LockModeType.PESSIMISTIC_WRITE);
             boolean moves = application != null && application.state() == from;
             if (moves) {
-                application.moveTo(to);
+                applicants.move(session, application, to);
             }
             return moves;
         });

@@ -28,6 +28,9 @@ class ProposalExecution {
     private final Clock clock;
 
     @Inject
+    private MailingApplicants applicants;
+
+    @Inject
     ProposalExecution(
             Databases databases, Organisations organisations, Partners partners, Invitations invitations, Clock clock) {
         this.databases = databases;
@@ -92,7 +95,7 @@ class ProposalExecution {
             if (proposal.kind() == Proposal.Kind.BRAND) {
                 application(session, content)
                         .filter(found -> found.state() == Application.State.PROPOSED)
-                        .ifPresent(found -> found.moveTo(application));
+                        .ifPresent(found -> applicants.move(session, found, application));
             } else if (proposal.kind() == Proposal.Kind.PARTNER) {
                 request(session, content.text("brand"), content.text("partner"))
                         .filter(found -> found.state() == PartnerRequest.State.PROPOSED)

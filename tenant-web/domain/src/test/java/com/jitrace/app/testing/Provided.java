@@ -9,6 +9,9 @@ import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
+import com.jitrace.app.organisation.mail.MailSettings;
+import com.jitrace.app.organisation.mail.SmtpServer;
+import com.jitrace.app.organisation.mail.SmtpTransport;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -106,6 +109,19 @@ class Provided {
     @Singleton
     static BaseUrl baseUrl() {
         return new BaseUrl("https://id.test.example");
+    }
+
+    @Produces
+    @Singleton
+    static SmtpServer mailServer() {
+        return new SmtpServer();
+    }
+
+    @Produces
+    @Singleton
+    static MailSettings mailSettings(BaseUrl site, SmtpServer server) {
+        return new MailSettings(
+                site.value(), "trace@test.example", Optional.of(new SmtpTransport(server.url(), "", "")));
     }
 
     @Produces

@@ -2,6 +2,7 @@ package com.jitrace.app.start;
 
 import com.jitrace.app.consumer.scananalysis.CountingChecks;
 import com.jitrace.app.organisation.job.JobLoop;
+import com.jitrace.app.organisation.notification.MailLoop;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.start.demo.DemoSeeding;
@@ -73,6 +74,9 @@ public class ApplicationStart {
     private JobLoop jobs;
 
     @Inject
+    private MailLoop mail;
+
+    @Inject
     private DemoSeeding demo;
 
     @Inject
@@ -104,6 +108,7 @@ public class ApplicationStart {
         run("jitrace-sending", sending::run);
         run("jitrace-checks", checks::run);
         run("jitrace-notices", notices::run);
+        run("jitrace-mail", mail::run);
         jobs.resume();
         for (int i = 1; i <= JobLoop.JOBS_AT_ONCE_MAX; i++) {
             run("jitrace-job-" + i, jobs::run);

@@ -9,6 +9,8 @@ import com.jitrace.app.organisation.domainvalidation.FileTokens;
 import com.jitrace.app.organisation.domainvalidation.NetworkTokens;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
+import com.jitrace.app.organisation.mail.MailSettings;
+import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -28,6 +30,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -85,6 +88,15 @@ public class Provided {
     @Singleton
     BaseUrl baseUrl() {
         return new BaseUrl(settings.baseUrl());
+    }
+
+    @Produces
+    @Singleton
+    MailSettings mailSettings() {
+        Optional<MailTransport> files =
+                settings.demo() ? Optional.of(MailTransport.into(settings.home().resolve("mail"))) : Optional.empty();
+        return new MailSettings(
+                settings.baseUrl(), settings.mailFrom(), settings.mailServer().or(() -> files));
     }
 
     @Produces

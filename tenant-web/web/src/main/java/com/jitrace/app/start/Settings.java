@@ -1,6 +1,9 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.organisation.mail.MailTransport;
+import com.jitrace.app.organisation.mail.SmtpTransport;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param operatorName name of the operators' organisation in a new installation
  * @param nameServer for the TXT records that validate domains, as host or host:port; empty = those of this machine
  * @param monitoring address for monitors; empty = none
+ * @param mailFrom the sender of mail
+ * @param mailServer empty = none
  */
 record Settings(
         Path home,
@@ -35,7 +40,9 @@ record Settings(
         boolean demoParts,
         String operatorName,
         Optional<String> nameServer,
-        Optional<InetSocketAddress> monitoring) {
+        Optional<InetSocketAddress> monitoring,
+        String mailFrom,
+        Optional<MailTransport> mailServer) {
     static Settings read(UnaryOperator<@Nullable String> property, UnaryOperator<@Nullable String> environment) {
         Source source = new Source(property, environment);
         Path home = Path.of(source.find("JITRACE_HOME").orElse("work")).toAbsolutePath();
@@ -53,7 +60,15 @@ record Settings(
                 source.find("JITRACE_DEMO_PARTS").map(Boolean::parseBoolean).orElse(false),
                 source.find("JITRACE_OPERATOR_NAME").orElse("Platform operators"),
                 source.find("JITRACE_NAME_SERVER"),
-                source.find("JITRACE_MONITORING").map(Settings::address));
+                source.find("JITRACE_MONITORING").map(Settings::address),
+                source.find("JITRACE_MAIL_SERVER").isPresent()
+                        ? source.required("JITRACE_MAIL_FROM")
+                        : "jitrace@demo.invalid",
+                source.find("JITRACE_MAIL_SERVER")
+                        .map(server -> new SmtpTransport(
+                                URI.create(server),
+                                source.find("JITRACE_MAIL_USER").orElse(""),
+                                source.find("JITRACE_MAIL_PASSWORD").orElse(""))));
     }
 
     /** @param written like 127.0.0.1:9464, or the port alone for this machine */

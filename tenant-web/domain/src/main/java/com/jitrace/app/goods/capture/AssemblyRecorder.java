@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -67,6 +68,9 @@ public class AssemblyRecorder {
     private final VisibleCodes familiar;
     private final Recording recording;
     private final CurrentUser user;
+
+    @Inject
+    private Partners partners;
 
     @Inject
     private ReadModel model;
@@ -333,6 +337,9 @@ public class AssemblyRecorder {
 
     private Recorded count(
             Party party, Flow flow, Set<String> products, Optional<PlaceInput> where, Counting counting) {
+        if (flow.to().filter(to -> !partners.mayShip(party, to)).isPresent()) {
+            return refused("partners.not-for-shipping");
+        }
         SignedIn who = user.required();
         return databases.of(who.organisation(), session -> {
             BrandShare share =

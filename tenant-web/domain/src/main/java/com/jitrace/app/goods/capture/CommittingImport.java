@@ -2,6 +2,7 @@ package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -43,6 +44,9 @@ public class CommittingImport {
     private PackingRows packing;
 
     @Inject
+    private Partners partners;
+
+    @Inject
     CommittingImport(
             Databases databases,
             Organisations organisations,
@@ -80,6 +84,9 @@ public class CommittingImport {
         Map<OrganisationId, Party> parties = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
         organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
         Work work = new Work(who, rows, units, parties);
+        if (file.act().equals("ship") && !mayShip(work)) {
+            return new ImportingMovements.NotTaken("partners.not-for-shipping");
+        }
         return databases.of(who.organisation(), session -> {
             first.accept(session);
             MovementImport row =
@@ -158,6 +165,14 @@ public class CommittingImport {
         Recorded.Waiting waiting = recording.send(session, work.who(), row.act(), entries);
         row.committed(row.commitKeyToBe(), waiting.outboxIds(), waiting.items(), clock.millis());
         return receipt(row, false);
+    }
+
+    private boolean mayShip(Work work) {
+        return work.rows().stream().collect(Collectors.groupingBy(ImportCheck.Good::other)).entrySet().stream()
+                .allMatch(to -> work.shares(to.getValue()).stream()
+                        .map(BrandShare::party)
+                        .distinct()
+                        .allMatch(from -> partners.mayShip(from, to.getKey())));
     }
 
     private static Movement movement(String act, Goods goods, String to, Details details) {

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Receive;
@@ -39,6 +40,9 @@ public class MovingItems {
 
     @Inject
     private Lots lots;
+
+    @Inject
+    private Partners partners;
 
     @Inject
     private CheckingGoods checking;
@@ -136,6 +140,9 @@ public class MovingItems {
         }
         if (!troubles.isEmpty()) {
             return new Recorded.NotRecorded(troubles);
+        }
+        if (!gathered.shares().stream().allMatch(share -> partners.mayShip(share.party(), toParty))) {
+            return refused("", "partners.not-for-shipping");
         }
         List<String> units = new ArrayList<>();
         Recorded recorded = databases.of(who.organisation(), session -> {

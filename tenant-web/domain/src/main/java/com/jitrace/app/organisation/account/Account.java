@@ -4,6 +4,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,8 +20,8 @@ public class Account {
     private String displayName;
     private String passwordHash;
     private String roles;
-    private int failedAttempts;
-    private long lastFailedAt;
+    private String sponsorId = "";
+    private long sponsoredAt;
     private long createdAt;
     private int administrator;
     private long disabledAt;
@@ -60,21 +61,14 @@ public class Account {
         return organisationId;
     }
 
-    int failedAttempts() {
-        return failedAttempts;
+    /** The password was chosen with a link that this other account made, and could have used itself. */
+    void sponsoredBy(String accountId, long at) {
+        sponsorId = accountId;
+        sponsoredAt = at;
     }
 
-    long lastFailedAt() {
-        return lastFailedAt;
-    }
-
-    void failed(long at) {
-        failedAttempts++;
-        lastFailedAt = at;
-    }
-
-    void succeeded() {
-        failedAttempts = 0;
+    Optional<String> sponsorSince(long time) {
+        return sponsoredAt > time ? Optional.of(sponsorId) : Optional.empty();
     }
 
     Account asAdministrator(boolean leads) {
@@ -109,8 +103,8 @@ public class Account {
     }
 
     void takeRoles(Set<Role> newRoles) {
-        if (roles().contains(Role.BRAND_ADMIN)) {
-            // in a brand the role alone makes an administrator
+        if (roles().contains(Role.BRAND_ADMIN) || newRoles.contains(Role.AUDITOR)) {
+            // in a brand the role alone makes an administrator, and an auditor changes nothing
             administrator = 0;
         }
         roles = written(newRoles);
@@ -129,7 +123,6 @@ public class Account {
 
     void newPassword(String hash) {
         passwordHash = hash;
-        failedAttempts = 0;
         version++;
     }
 

@@ -7,12 +7,14 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
+import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
@@ -29,8 +31,7 @@ public class Accounts {
     /** Too many wrong attempts; the next one is possible after this many seconds. */
     public record WaitFirst(long seconds) implements SignIn {}
 
-    private static final int FREE_ATTEMPTS = 5;
-    private static final long DELAY_SECONDS_MAX = 900;
+    private static final Duration KEY_USE_NOTED_EACH = Duration.ofMinutes(1);
     private static final Duration STANDING_KNOWN_FOR = Duration.ofSeconds(2);
     private static final long STANDINGS_MAX = 10_000;
 
@@ -45,6 +46,12 @@ public class Accounts {
 
     @Inject
     private SecurityLog log;
+
+    @Inject
+    private WrongTries tries;
+
+    @Inject
+    private BackgroundExecutor background;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
@@ -76,7 +83,7 @@ public class Accounts {
      * com.jitrace.app.limit.Busy} when too many people sign in at the same time.
      */
     public SignIn signIn(String login, String password) {
-        // the account is read in the slot, so that a try that waited sees the wrong ones before it
+        // the try is counted in the slot, so that one which the busy server turns away does not count
         SignIn outcome = Passwords.SLOTS.work(() -> tryPassword(login, password));
         if (outcome instanceof Welcome welcome) {
             log.record(welcome.who(), SecurityEvent.Kind.SIGN_IN, "");
@@ -86,42 +93,45 @@ public class Accounts {
 
     /** Computes the hash between two transactions, because it would keep a database connection from others. */
     private SignIn tryPassword(String login, String password) {
-        Optional<Account> found = databases.control(session -> byLogin(session, login));
-        long wait = found.map(account -> waitMillis(account, clock.millis())).orElse(0L);
+        String name = triesName(login);
+        String net = Caller.current().net();
+        long wait = tries.take(name, net);
         if (wait > 0) {
-            return new WaitFirst((wait + 999) / 1000);
+            return new WaitFirst(wait);
         }
+        // the database takes more spellings as equal, and each of them would have tries of its own
+        Optional<Account> found = databases
+                .control(session -> byLogin(session, login))
+                .filter(account -> triesName(account.login()).equals(name));
         String hash = found.map(Account::passwordHash).orElse(hashOfNobody);
-        boolean fits = Passwords.fits(password, hash);
-        return databases.control(session -> found.map(
-                        account -> session.find(Account.class, account.id(), LockModeType.PESSIMISTIC_WRITE))
-                .map(account ->
-                        judge(session, account, fits && account.passwordHash().equals(hash)))
-                .orElseGet(WrongNameOrPassword::new));
+        Optional<SignedIn> who = Passwords.fits(password, hash) ? found.flatMap(this::unchanged) : Optional.empty();
+        if (who.isEmpty()) {
+            found.ifPresent(log::recordRefusalLater);
+            return new WrongNameOrPassword();
+        }
+        tries.forgive(name, net);
+        return new Welcome(who.get());
     }
 
-    /** Counts the try. The account is locked, so that each of several simultaneous tries counts. */
-    private SignIn judge(Session session, Account account, boolean fits) {
-        if (fits && !account.disabled()) {
-            account.succeeded();
-            return new Welcome(describe(session, account));
-        }
-        account.failed(clock.millis());
-        databases.afterCommit(() -> log.recordLater(
-                new OrganisationId(account.organisationId()),
-                SecurityEvent.Kind.SIGN_IN_REFUSED,
-                account.id(),
-                account.displayName()));
-        return new WrongNameOrPassword();
+    static String triesName(String login) {
+        return "password " + Normalizer.normalize(login, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     }
 
-    private static long waitMillis(Account account, long now) {
-        int beyond = account.failedAttempts() - FREE_ATTEMPTS;
-        if (beyond < 0) {
-            return 0;
-        }
-        long delay = Math.min(DELAY_SECONDS_MAX, 1L << Math.min(beyond + 1, 20)) * 1000;
-        return account.lastFailedAt() + delay - now;
+    /** Empty when the account is disabled, or got another password while the hash was computed. */
+    private Optional<SignedIn> unchanged(Account before) {
+        return databases.control(session -> Optional.of(session.find(Account.class, before.id()))
+                .filter(now -> !now.disabled() && now.passwordHash().equals(before.passwordHash()))
+                .map(now -> describe(session, now)));
+    }
+
+    /** Asks a signed-in person for the password again; returns the key of a text when it is not accepted. */
+    Optional<String> refusePassword(SignedIn who, String password) {
+        String login = login(who.accountId());
+        return switch (Passwords.SLOTS.work(() -> tryPassword(login, password))) {
+            case Welcome welcome -> Optional.empty();
+            case WaitFirst wait -> Optional.of("password.wait");
+            case WrongNameOrPassword wrong -> Optional.of("password.old-wrong");
+        };
     }
 
     /** Creates an API key with all permissions of an account, for the start of an installation. The key cannot be shown again. */
@@ -146,7 +156,21 @@ public class Accounts {
                 .filter(found -> found.validAt(clock.millis()))
                 .flatMap(found -> Optional.of(session.find(Account.class, found.accountId()))
                         .filter(account -> !account.disabled())
-                        .map(account -> new KeyHolder(describe(session, account), found.scopes()))));
+                        .map(account -> {
+                            noteUse(found);
+                            return new KeyHolder(describe(session, account), found.scopes());
+                        })));
+    }
+
+    private void noteUse(ApiKey key) {
+        long now = clock.millis();
+        if (now - key.usedAt() >= KEY_USE_NOTED_EACH.toMillis()) {
+            databases.afterCommit(() -> background.execute(() -> databases.control(
+                    session -> session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
+                            .setParameter("now", now)
+                            .setParameter("hash", key.hash())
+                            .executeUpdate())));
+        }
     }
 
     /** The permissions of an account, at most two seconds old; empty when the account is disabled. */
@@ -182,15 +206,19 @@ public class Accounts {
 
     /** The ids of an organisation's enabled accounts with one of these roles, for notifications. */
     public List<String> having(OrganisationId organisation, Set<Role> roles) {
-        return databases.control(session -> session
-                .createQuery("from Account a where a.organisationId = :organisation order by a.login", Account.class)
-                .setParameter("organisation", organisation.value())
-                .list()
-                .stream()
-                .filter(account ->
-                        !account.disabled() && account.roles().stream().anyMatch(roles::contains))
+        return enabled(organisation, account -> account.roles().stream().anyMatch(roles::contains));
+    }
+
+    /** The ids of an organisation's enabled administrators. */
+    public List<String> administrators(OrganisationId organisation) {
+        return enabled(organisation, Account::leads);
+    }
+
+    private List<String> enabled(OrganisationId organisation, Predicate<Account> wanted) {
+        return databases.control(session -> Team.all(session, organisation)).stream()
+                .filter(account -> !account.disabled() && wanted.test(account))
                 .map(Account::id)
-                .toList());
+                .toList();
     }
 
     static Optional<Account> byLogin(Session session, String login) {

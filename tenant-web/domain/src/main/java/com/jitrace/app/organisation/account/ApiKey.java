@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.account;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,6 +22,8 @@ public class ApiKey {
     private long expiresAt;
     private String scopes;
     private long revokedAt;
+    private long usedAt;
+    private long replacedAt;
 
     @SuppressWarnings("NullAway.Init")
     protected ApiKey() {}
@@ -51,10 +54,6 @@ public class ApiKey {
         return id;
     }
 
-    long createdAt() {
-        return createdAt;
-    }
-
     long expiresAt() {
         return expiresAt;
     }
@@ -69,5 +68,25 @@ public class ApiKey {
 
     void revoke(long at) {
         revokedAt = at;
+    }
+
+    String hash() {
+        return hash;
+    }
+
+    long usedAt() {
+        return usedAt;
+    }
+
+    boolean replaced() {
+        return replacedAt > 0;
+    }
+
+    /** Lets this key end after the overlap at the latest, and returns the settings of its successor. */
+    KeyRequest replace(long now, Duration overlap) {
+        KeyRequest same = new KeyRequest(label, scopes(), Duration.ofMillis(expiresAt - createdAt));
+        replacedAt = now;
+        expiresAt = Math.min(expiresAt, now + overlap.toMillis());
+        return same;
     }
 }

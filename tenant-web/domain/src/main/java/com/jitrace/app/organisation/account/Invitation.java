@@ -1,10 +1,15 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** An invitation into an organisation; only the SHA-256 of its link's token is stored. */
@@ -24,6 +29,10 @@ public class Invitation {
     private long createdAt;
     private long expiresAt;
     private long usedAt;
+    private String address = "";
+
+    @Enumerated(EnumType.STRING)
+    private Language language = Language.ENGLISH;
 
     @SuppressWarnings("NullAway.Init")
     protected Invitation() {}
@@ -71,6 +80,16 @@ public class Invitation {
 
     void use(long at) {
         usedAt = at;
+    }
+
+    void sentTo(Recipient to) {
+        address = to.address();
+        language = to.language();
+    }
+
+    /** Empty when the link was shown to its maker. */
+    Optional<Recipient> recipient() {
+        return Recipient.read(address, language);
     }
 
     Invitee guest() {

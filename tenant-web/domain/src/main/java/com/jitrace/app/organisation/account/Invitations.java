@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.mail.Letter;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -29,7 +32,7 @@ public class Invitations {
     public record NotJoined(String code) implements Acceptance {}
 
     /** The data shown to an invited person before choosing a password. */
-    public record Welcome(String organisation, String login, String name) {}
+    public record Welcome(String organisation, String login, String name, String invitedBy) {}
 
     /** Stands for the account that made an invitation when the installation itself made it. */
     public static final String BY_THE_INSTALLATION = "0".repeat(32);
@@ -40,6 +43,9 @@ public class Invitations {
     private final Clock clock;
     private final RandomGenerator chance;
     private final SecurityLog log;
+
+    @Inject
+    private MailQueue mail;
 
     @Inject
     Invitations(Databases databases, Clock clock, RandomGenerator chance, SecurityLog log) {
@@ -63,16 +69,58 @@ public class Invitations {
     }
 
     private String invite(OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
-        String token = Secrets.random(chance);
-        databases.control(session -> {
-            long now = clock.millis();
-            unused(session, organisation, guest.login()).stream().filter(ends).forEach(old -> old.use(now));
-            String id = OrganisationId.random(chance).value();
-            session.persist(new Invitation(id, Secrets.sha256(token), organisation, guest, byAccount)
-                    .between(now, now + VALID.toMillis()));
-            return true;
+        return databases.control(session -> add(session, organisation, guest, byAccount, ends));
+    }
+
+    /** Sends the link and shows it to no one, so its use confirms the address. Returns the key of a text when it is refused. */
+    Optional<String> send(SignedIn by, Invitee guest, Recipient to) {
+        return databases.control(session -> {
+            Optional<String> refusal = mail.refusal(session, to, "invitation");
+            if (refusal.isEmpty()) {
+                String token = add(session, by.organisation(), guest, by.accountId(), old -> true);
+                open(session, token).orElseThrow().sentTo(to);
+                mail.add(
+                        session,
+                        by.organisationId(),
+                        Letter.of(
+                                to,
+                                "invitation",
+                                "/console/join.xhtml?token=" + token,
+                                by.displayName(),
+                                by.organisationName(),
+                                guest.login()));
+            }
+            return refusal;
         });
+    }
+
+    private String add(
+            Session session, OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
+        String token = Secrets.random(chance);
+        long now = clock.millis();
+        unused(session, organisation, guest.login()).stream().filter(ends).forEach(old -> old.use(now));
+        String id = OrganisationId.random(chance).value();
+        session.persist(new Invitation(id, Secrets.sha256(token), organisation, guest, byAccount)
+                .between(now, now + VALID.toMillis()));
         return token;
+    }
+
+    /** Ends the open invitations for this name, except the installation's own; false when there is none. */
+    boolean withdraw(OrganisationId organisation, String login) {
+        return databases.control(session -> {
+            List<Invitation> open = unused(session, organisation, login).stream()
+                    .filter(one -> !one.createdBy().equals(BY_THE_INSTALLATION))
+                    .toList();
+            open.forEach(one -> one.use(clock.millis()));
+            return !open.isEmpty();
+        });
+    }
+
+    /** The name of the person who made it; "" for the installation. */
+    static String maker(Session session, Invitation invitation) {
+        return Optional.ofNullable(session.find(Account.class, invitation.createdBy()))
+                .map(Account::displayName)
+                .orElse("");
     }
 
     private static List<Invitation> unused(Session session, OrganisationId organisation, String login) {
@@ -110,7 +158,8 @@ public class Invitations {
                         session.find(Organisation.class, found.organisation().value())
                                 .name(),
                         found.guest().login(),
-                        found.guest().name())));
+                        found.guest().name(),
+                        maker(session, found))));
     }
 
     /** Opens the account with this password; the link cannot be used again. */
@@ -129,6 +178,9 @@ public class Invitations {
                         Accounts.byLogin(session, found.guest().login()).isEmpty())
                 .map(found -> join(session, found, hash)));
         joined.ifPresent(who -> log.record(who, SecurityEvent.Kind.JOINED, ""));
+        joined.filter(who -> who.has(Role.BRAND_ADMIN))
+                .ifPresent(who -> log.record(
+                        who, SecurityEvent.Kind.ADMINISTRATOR, seen.get().login()));
         return joined.isPresent() ? new Joined(seen.get().login()) : new NotJoined("join.gone");
     }
 
@@ -149,7 +201,12 @@ public class Invitations {
                         guest.roles())
                 .createdAt(clock.millis())
                 .asAdministrator(guest.leads());
+        account.sponsoredBy(invitation.createdBy(), clock.millis());
         session.persist(account);
+        session.flush();
+        invitation
+                .recipient()
+                .ifPresent(to -> Mailbox.stored(session, account.id()).confirm(to));
         return account.signedIn(
                 session.find(Organisation.class, account.organisationId()).name());
     }

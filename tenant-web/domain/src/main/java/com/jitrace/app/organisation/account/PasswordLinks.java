@@ -1,7 +1,10 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.mail.Letter;
+import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
@@ -35,6 +38,15 @@ public class PasswordLinks {
     private final RandomGenerator chance;
 
     @Inject
+    private MailQueue mail;
+
+    @Inject
+    private BackgroundExecutor background;
+
+    @Inject
+    private WrongTries tries;
+
+    @Inject
     PasswordLinks(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator chance) {
         this.databases = databases;
         this.accounts = accounts;
@@ -45,11 +57,40 @@ public class PasswordLinks {
 
     /** Creates a link for this account and returns its token, which cannot be shown again; earlier links become invalid. */
     String make(Session session, Account account, String byAccount) {
+        endAll(session, account.id(), clock.millis());
+        return add(session, account, byAccount);
+    }
+
+    static void endAll(Session session, String accountId, long now) {
+        Sql.of("UPDATE password_link SET used_at = ? WHERE account_id = ? AND used_at = 0", now, accountId)
+                .execute(session);
+    }
+
+    /**
+     * Sends a link to the confirmed address of this account, if there is one. Anyone can ask, so it ends no other link, and it works after the answer,
+     * whose time must not tell whether the name exists.
+     */
+    public void sendTo(String login) {
+        background.execute(() -> databases.control(session -> {
+            Accounts.byLogin(session, login)
+                    .filter(account -> !account.disabled())
+                    .ifPresent(account -> send(session, account));
+            return true;
+        }));
+    }
+
+    private void send(Session session, Account account) {
+        Mailbox.of(session, account.id())
+                .recipient()
+                .filter(to -> mail.refusal(session, to, "password").isEmpty())
+                .ifPresent(to -> {
+                    String link = "/console/password.xhtml?token=" + add(session, account, account.id());
+                    mail.add(session, account.organisationId(), Letter.of(to, "password", link, account.login()));
+                });
+    }
+
+    private String add(Session session, Account account, String byAccount) {
         long now = clock.millis();
-        session.createQuery("from PasswordLink l where l.accountId = :account and l.usedAt = 0", PasswordLink.class)
-                .setParameter("account", account.id())
-                .list()
-                .forEach(old -> old.use(now));
         String token = Secrets.random(chance);
         session.persist(new PasswordLink(Secrets.sha256(token), account, byAccount, now, now + VALID.toMillis()));
         return token;
@@ -85,15 +126,32 @@ public class PasswordLinks {
         String hash = Passwords.hash(password, chance);
         Optional<SignedIn> who =
                 databases.control(session -> open(session, token).map(account -> {
-                    session.find(PasswordLink.class, Secrets.sha256(token)).use(clock.millis());
+                    PasswordLink link = session.find(PasswordLink.class, Secrets.sha256(token));
+                    link.use(clock.millis());
+                    if (!link.createdBy().equals(account.id())) {
+                        handOver(session, account, link.createdBy());
+                    }
                     account.newPassword(hash);
                     return Accounts.describe(session, account);
                 }));
         who.ifPresent(person -> {
             accounts.changed(person.accountId());
+            tries.forgive(Accounts.triesName(login.get()), Caller.current().net());
             log.record(person, SecurityEvent.Kind.PASSWORD_BY_LINK, "");
         });
         return who.isPresent() ? new Chosen(login.get()) : new NotChosen("password.link-gone");
+    }
+
+    /** A helper's link also takes an account back from an intruder, so the other ways to sign in end. */
+    private void handOver(Session session, Account account, String helper) {
+        account.sponsoredBy(helper, clock.millis());
+        Mailbox box = Mailbox.of(session, account.id());
+        box.recipient()
+                .ifPresent(to -> mail.add(
+                        session,
+                        account.organisationId(),
+                        Letter.of(to, "helped", "/console/account.xhtml", account.login())));
+        box.clear();
     }
 
     /** The account for a valid link. It is locked, so that of two simultaneous uses only one succeeds. */

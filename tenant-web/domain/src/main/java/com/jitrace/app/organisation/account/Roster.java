@@ -32,7 +32,8 @@ record Roster(Organisation.Kind kind, List<Place> places) {
     /** Key of a text that says why this account cannot get these roles. */
     Optional<String> refuse(String id, Set<Role> roles) {
         Optional<String> bad = refuseRoles(roles);
-        boolean losesLead = kind == Organisation.Kind.BRAND && !roles.contains(Role.BRAND_ADMIN);
+        boolean losesLead =
+                kind == Organisation.Kind.BRAND ? !roles.contains(Role.BRAND_ADMIN) : roles.contains(Role.AUDITOR);
         return bad.isPresent()
                 ? bad
                 : losesLead && isLastLeader(id) ? Optional.of("team.last-admin") : Optional.empty();

@@ -16,7 +16,10 @@ public class SecurityEvent {
         SIGN_IN,
         SIGN_IN_REFUSED,
         INVITED,
+        WITHDRAWN,
         JOINED,
+        ADMINISTRATOR,
+        MAIL_ADDRESS,
         ROLES,
         DISABLED,
         ENABLED,
@@ -24,6 +27,7 @@ public class SecurityEvent {
         PASSWORD_LINK,
         PASSWORD_BY_LINK,
         KEY_CREATED,
+        KEY_ROTATED,
         KEY_REVOKED,
         EXPORT,
         GATE_OPENED,
@@ -43,16 +47,18 @@ public class SecurityEvent {
     private String who;
     private String subject;
     private long at;
+    private String address;
+    private String hash = "";
 
     @SuppressWarnings("NullAway.Init")
     protected SecurityEvent() {}
 
-    SecurityEvent(Kind kind, String accountId, String who, String subject, long at) {
+    SecurityEvent(Kind kind, String accountId, String who, String subject, String address) {
         this.kind = kind;
         this.accountId = accountId;
         this.who = cut(who);
         this.subject = cut(subject);
-        this.at = at;
+        this.address = address;
     }
 
     private static String cut(String text) {
@@ -80,5 +86,40 @@ public class SecurityEvent {
     /** Milliseconds since 1970, UTC. */
     public long at() {
         return at;
+    }
+
+    public String accountId() {
+        return accountId;
+    }
+
+    /** The client's address; "" for jobs and start-up work. */
+    public String address() {
+        return address;
+    }
+
+    /** 64 hex digits; "" for entries that are older than the chain of hashes. */
+    public String hash() {
+        return hash;
+    }
+
+    /** This entry as a new row behind the one with that hash. */
+    SecurityEvent after(String previous, long now) {
+        SecurityEvent row = new SecurityEvent(kind, accountId, who, subject, address);
+        row.at = now;
+        row.hash = row.hashAfter(previous);
+        return row;
+    }
+
+    /** As docs/spec/formats.md says. */
+    String hashAfter(String previous) {
+        return Secrets.sha256(String.join(
+                "\n",
+                previous,
+                Long.toString(at),
+                kind.name(),
+                accountId,
+                address,
+                Secrets.sha256(who),
+                Secrets.sha256(subject)));
     }
 }

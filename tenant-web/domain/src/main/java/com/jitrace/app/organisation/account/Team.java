@@ -1,8 +1,10 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
@@ -10,6 +12,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.hibernate.Session;
 
 /** Lets an organisation's administrator invite users, change their roles and disable them, within the own organisation. */
@@ -18,8 +21,12 @@ import org.hibernate.Session;
 public class Team {
     public record Member(String id, String login, String name, Set<Role> roles, boolean leads, boolean disabled) {}
 
-    /** An invited person who has not used the link yet. */
-    public record Expected(String login, String name, Set<Role> roles, long until) {}
+    /**
+     * An invited person who has not used the link yet.
+     *
+     * @param invitedBy a person's name; "" for the installation, whose invitations cannot be withdrawn
+     */
+    public record Expected(String login, String name, Set<Role> roles, long until, String invitedBy) {}
 
     public sealed interface Change permits Done, Invited, NotDone {}
 
@@ -85,12 +92,21 @@ public class Team {
                 .list()
                 .stream()
                 .map(i -> new Expected(
-                        i.guest().login(), i.guest().name(), i.guest().roles(), i.expiresAt()))
+                        i.guest().login(),
+                        i.guest().name(),
+                        i.guest().roles(),
+                        i.expiresAt(),
+                        Invitations.maker(session, i)))
                 .toList());
     }
 
     /** Invites a person into the own organisation. */
     public Change invite(String login, String name, Set<Role> roles) {
+        return invite(login, name, roles, Optional.empty());
+    }
+
+    /** @param to where the link is sent; without it, the link is returned */
+    public Change invite(String login, String name, Set<Role> roles, Optional<Recipient> to) {
         SignedIn admin = leader();
         if (!Invitee.isLogin(login)) {
             return new NotDone("team.login-bad");
@@ -107,9 +123,26 @@ public class Team {
             return new NotDone("team.login-taken");
         }
         Invitee guest = new Invitee(login, name.strip(), roles, roles.contains(Role.BRAND_ADMIN));
-        String token = invitations.invite(admin.organisation(), guest, admin.accountId());
-        log.record(admin, SecurityEvent.Kind.INVITED, login + " " + Account.written(roles));
-        return new Invited(token);
+        Change change = to.isPresent()
+                ? invitations
+                        .send(admin, guest, to.get())
+                        .<Change>map(NotDone::new)
+                        .orElseGet(Done::new)
+                : new Invited(invitations.invite(admin.organisation(), guest, admin.accountId()));
+        if (!(change instanceof NotDone)) {
+            log.record(admin, SecurityEvent.Kind.INVITED, login + " " + Account.written(roles));
+        }
+        return change;
+    }
+
+    /** Ends the invitation for this sign-in name. */
+    public Change withdraw(String login) {
+        SignedIn admin = leader();
+        if (!invitations.withdraw(admin.organisation(), login)) {
+            return new NotDone("team.unknown");
+        }
+        log.record(admin, SecurityEvent.Kind.WITHDRAWN, login);
+        return new Done();
     }
 
     public Change changeRoles(String id, Set<Role> roles) {
@@ -138,8 +171,7 @@ public class Team {
         Optional<String> refuse(Roster roster, Account account);
     }
 
-    private Change change(
-            String id, SecurityEvent.Kind kind, String to, Check check, java.util.function.Consumer<Account> act) {
+    private Change change(String id, SecurityEvent.Kind kind, String to, Check check, Consumer<Account> act) {
         SignedIn admin = leader();
         StringBuilder login = new StringBuilder();
         Optional<String> refused = databases.control(session -> {
@@ -152,7 +184,7 @@ public class Team {
                     found.isEmpty() ? Optional.of("team.unknown") : check.refuse(roster(session, admin), found.get());
             if (why.isEmpty()) {
                 login.append(found.orElseThrow().login());
-                act.accept(found.orElseThrow());
+                apply(session, admin, found.orElseThrow(), act);
             }
             return why;
         });
@@ -164,7 +196,25 @@ public class Team {
         return new Done();
     }
 
-    private SignedIn leader() {
+    /** Links end with the right of the person who made them, and do not come back with it. */
+    private void apply(Session session, SignedIn admin, Account account, Consumer<Account> act) {
+        boolean led = account.leads();
+        act.accept(account);
+        if (account.disabled() || !(account.leads() || account.roles().contains(Role.OPERATOR))) {
+            for (String table : List.of("invitation", "password_link")) {
+                Sql.of(
+                                "UPDATE " + table + " SET used_at = ? WHERE created_by = ? AND used_at = 0",
+                                clock.millis(),
+                                account.id())
+                        .execute(session);
+            }
+        } else if (!led && account.leads()) {
+            databases.afterCommit(() -> log.record(admin, SecurityEvent.Kind.ADMINISTRATOR, account.login()));
+        }
+    }
+
+    /** The signed-in administrator; throws {@link NotAllowed} for other people. */
+    public SignedIn leader() {
         if (!mayLead()) {
             throw new NotAllowed("only an administrator of the organisation changes its team");
         }
@@ -183,7 +233,7 @@ public class Team {
                         .toList());
     }
 
-    private static List<Account> all(Session session, OrganisationId organisation) {
+    static List<Account> all(Session session, OrganisationId organisation) {
         return session.createQuery("from Account a where a.organisationId = :own order by a.login", Account.class)
                 .setParameter("own", organisation.value())
                 .list();

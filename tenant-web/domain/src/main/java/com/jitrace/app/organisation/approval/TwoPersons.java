@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -64,6 +65,9 @@ public class TwoPersons {
     private Notifications notices;
 
     @Inject
+    private Sponsors sponsors;
+
+    @Inject
     TwoPersons(
             Databases databases,
             CurrentUser user,
@@ -79,10 +83,11 @@ public class TwoPersons {
 
     /** Stores a request of the signed-in user, in the caller's transaction on the organisation's database. */
     public ApprovalRequest ask(Session session, Question question) {
-        handler(question.kind());
+        Decidable handler = handler(question.kind());
         ApprovalRequest request =
                 new ApprovalRequest(OrganisationId.random(chance).value(), user.required(), question, clock.millis());
         session.persist(request);
+        notices.mailColleagues(session, request.askedBy(), handler.deciders(), news(request, "approval.asked"));
         return request;
     }
 
@@ -91,6 +96,12 @@ public class TwoPersons {
         SignedIn who = user.required();
         if (!ID.matcher(id).matches()) {
             return new NotFound();
+        }
+        Optional<ApprovalRequest> tooClose = find(id).filter(request -> approve && isFor(request, who))
+                .filter(request -> sponsors.anotherMustDecide(
+                        who, request.askedBy(), handler(request.kind()).deciders()));
+        if (tooClose.isPresent()) {
+            return new Hindered("approvals.sponsored", tooClose.get().askedByName());
         }
         return databases.of(who.organisation(), session -> {
             // The lock comes before any other read, so that the second of two simultaneous decisions sees the first
@@ -127,10 +138,11 @@ public class TwoPersons {
     }
 
     private void tell(Session session, ApprovalRequest request, String kind) {
-        notices.tell(
-                session,
-                request.askedBy(),
-                new NewNotification(kind, request.kind() + " " + request.subject(), "/console/approvals.xhtml"));
+        notices.tell(session, request.askedBy(), news(request, kind));
+    }
+
+    private static NewNotification news(ApprovalRequest request, String kind) {
+        return new NewNotification(kind, request.kind() + " " + request.subject(), "/console/approvals.xhtml");
     }
 
     /** The requests that the signed-in user made or can decide, newest first. */

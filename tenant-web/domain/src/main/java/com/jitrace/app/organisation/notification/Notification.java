@@ -1,10 +1,16 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Texts;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One notification for one account. */
 @Entity
@@ -20,6 +26,8 @@ public class Notification {
     private String link;
     private long toldAt;
     private long seenAt;
+    private int toMail = 1;
+    private String forRoles = "";
 
     @SuppressWarnings("NullAway.Init")
     protected Notification() {}
@@ -66,5 +74,41 @@ public class Notification {
 
     String accountId() {
         return accountId;
+    }
+
+    /** Makes it a mail to the account's colleagues with one of these roles; no page shows it. */
+    Notification forColleagues(Set<Role> roles) {
+        forRoles = roles.stream().map(Role::name).sorted().collect(Collectors.joining(" "));
+        seenAt = toldAt;
+        return this;
+    }
+
+    /** Empty when it is for the account itself. */
+    Set<Role> roles() {
+        return Stream.of(forRoles.split(" "))
+                .filter(name -> !name.isEmpty())
+                .map(Role::valueOf)
+                .collect(Collectors.toSet());
+    }
+
+    Mailbox.Topic topic() {
+        return switch (kind.split("\\.")[0]) {
+            case "approval" -> Mailbox.Topic.APPROVALS;
+            case "security" -> Mailbox.Topic.SECURITY;
+            case "job", "part" -> kind.endsWith(".failed") ? Mailbox.Topic.ALERTS : Mailbox.Topic.WORK;
+            default -> Mailbox.Topic.ALERTS;
+        };
+    }
+
+    /** What it says, on a page or in a mail. */
+    public String sentence(Texts texts) {
+        String[] words = argument.split(" ", 2);
+        String key = switch (kind) {
+            case "refused" -> "subject." + words[0];
+            case "job.done", "job.failed" -> "job.kind." + words[0];
+            case "approval.asked", "approval.approved", "approval.declined" -> "approval.kind." + words[0];
+            default -> "";
+        };
+        return texts.say("notice." + kind, texts.has(key) ? texts.say(key, words[words.length - 1]) : argument);
     }
 }

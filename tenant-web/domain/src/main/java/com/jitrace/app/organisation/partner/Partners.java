@@ -63,6 +63,21 @@ public class Partners {
                         .toList());
     }
 
+    /** Whether goods may go from one party to another: within one brand, and between two of its partners only if one sees the other. */
+    public boolean mayShip(Party from, String toParty) {
+        OrganisationId brand = from.tenant();
+        return organisations
+                .partyById(toParty)
+                .filter(to -> to.tenant().equals(brand))
+                .filter(to -> from.organisation().equals(brand)
+                        || to.organisation().equals(brand)
+                        || databases.of(
+                                brand,
+                                session -> seen(session, from.id()).contains(toParty)
+                                        || seen(session, toParty).contains(from.id())))
+                .isPresent();
+    }
+
     /** The parties that a partner can see as addressees. */
     public Set<String> seen(Session session, String partyId) {
         return session

@@ -59,6 +59,21 @@ public class Organisations {
         }));
     }
 
+    /** Creates a partner organisation; empty when the name is taken, also by a request at the same time. */
+    public Optional<Organisation> registerNewPartner(String name) {
+        Organisation partner = new Organisation(prepare(), Organisation.Kind.PARTNER, name, null, "", clock.millis());
+        return databases.control(session -> {
+            // requests take turns at the oldest row
+            Sql.of("SELECT id FROM organisation ORDER BY created_at, id LIMIT 1 FOR UPDATE")
+                    .texts(session);
+            if (named(session, name).isPresent()) {
+                return Optional.empty();
+            }
+            session.persist(partner);
+            return Optional.of(partner);
+        });
+    }
+
     /** Creates an id and a database for an organisation that is to be admitted later. */
     public OrganisationId prepare() {
         OrganisationId id = OrganisationId.random(chance);

@@ -89,6 +89,12 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
         return new AsBuilt(lines, troubles);
     }
 
+    /** For an item that is unknown or with another organisation: its bill of material is not for this one. */
+    static AsBuilt withoutBill(AssemblySnapshot bench) {
+        return new AsBuilt(List.of(), bench.troubles())
+                .and(bench.item().flatMap(AsBuilt::fault).stream().toList());
+    }
+
     /** The same with further reasons against building in these parts. */
     AsBuilt and(List<Trouble> more) {
         return new AsBuilt(

@@ -79,8 +79,10 @@ public class AssemblingItems {
 
     private AsBuilt compare(AssemblySnapshot bench, boolean whole) {
         return bench.item()
+                .filter(item -> (item.held() && !item.state().status().equals(ItemState.SOLD))
+                        || item.brand().equals(user.required().organisation()))
                 .map(item -> AsBuilt.of(bill(item), bench, whole).and(heldBack(bench)))
-                .orElseGet(() -> new AsBuilt(List.of(), bench.troubles()));
+                .orElseGet(() -> AsBuilt.withoutBill(bench));
     }
 
     /** Parts and lots that this organisation holds back because of their quality. */

@@ -33,7 +33,7 @@ class AuditorTest {
                 }
             }
         }
-        assertThat(open).contains("SecurityLog.newest");
+        assertThat(open).contains("ReadingSecurityLog.find");
         assertThat(open.stream().filter(AuditorTest::changes).collect(Collectors.toSet()))
                 .isSubsetOf(CHANGES);
     }
@@ -43,6 +43,7 @@ class AuditorTest {
         String name = method.substring(method.indexOf('.') + 1);
         return Set.of(
                         "newest",
+                        "check",
                         "atHand",
                         "said",
                         "all",

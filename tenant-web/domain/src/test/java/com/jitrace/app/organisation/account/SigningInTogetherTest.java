@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -36,7 +37,7 @@ class SigningInTogetherTest {
             }
         }
         int wrong = outcomes.getOrDefault(Accounts.WrongNameOrPassword.class, 0);
-        assertThat(wrong).isBetween(FREE_TRIES, FREE_TRIES + Passwords.SLOTS.count());
+        assertThat(wrong).isEqualTo(FREE_TRIES);
         assertThat(outcomes).containsEntry(Accounts.WaitFirst.class, TRIES - wrong);
         assertThat(failedAttempts(login)).isEqualTo(wrong);
         assertThat(accounts.signIn(login, "a password of a test")).isInstanceOf(Accounts.WaitFirst.class);
@@ -81,10 +82,12 @@ class SigningInTogetherTest {
         return accounts.login(who.accountId());
     }
 
-    private int failedAttempts(String login) {
+    private long failedAttempts(String login) {
         return application
                 .the(Databases.class)
-                .control(session ->
-                        Accounts.byLogin(session, login).orElseThrow().failedAttempts());
+                .control(session -> Sql.of(
+                                "SELECT SUM(tries) FROM wrong_try WHERE name_hash = ?",
+                                Secrets.sha256(Accounts.triesName(login)))
+                        .number(session));
     }
 }

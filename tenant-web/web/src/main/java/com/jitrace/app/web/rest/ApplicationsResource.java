@@ -65,14 +65,16 @@ public class ApplicationsResource {
             throw new WebApplicationException(RestProblems.response(new Problem(
                     TOO_MANY, "TOO_MANY", "Too many applications", "Wait " + wait + " seconds, then try again.")));
         }
-        Applying.Outcome outcome = applying.apply(new BrandRequest(
-                Requests.text(request, "legalName"),
-                Requests.text(request, "displayName"),
-                Requests.text(request, "domain"),
-                Requests.text(request, "prefixes"),
-                Requests.text(request, "contact"),
-                Requests.text(request, "login"),
-                Requests.longWhole(request, "codes", NUMBER_MAX)));
+        Applying.Outcome outcome = applying.apply(
+                new BrandRequest(
+                        Requests.text(request, "legalName"),
+                        Requests.text(request, "displayName"),
+                        Requests.text(request, "domain"),
+                        Requests.text(request, "prefixes"),
+                        Requests.text(request, "contact"),
+                        Requests.text(request, "login"),
+                        Requests.longWhole(request, "codes", NUMBER_MAX)),
+                MailField.of(request));
         if (outcome instanceof Applying.NotApplied not) {
             return Answers.refused(
                     "NOT_APPLIED",

@@ -17,14 +17,22 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Answers a repeated POST with the same {@code Idempotency-Key} with the first answer, without doing the work again. */
 public class Idempotency implements Filter {
-    /** Ends of paths whose answers contain a secret that must not be shown again. */
-    private static final List<String> SECRET_ANSWERS = List.of("/people/keys", "/invitations", "/approvals");
+    /** Paths whose answers contain a secret that must not be shown again. */
+    private static final Pattern SECRET_PATHS =
+            Pattern.compile(".*/(people/keys|rotations|invitations|approvals|links|applications|password-links/.*)");
+
+    /** Secrets in answers at any other path. */
+    private static final Pattern SECRET_FIELDS =
+            Pattern.compile("\"(token|invitation)\":|\\.xhtml\\?(token|key)=|\"jtk_");
+
+    /** Each download of a list of codes is counted and logged, so none is answered from the store. */
+    private static final Pattern CODE_LISTS = Pattern.compile(".*/draws/[^/]+/lists");
 
     static final String HEADER = "Idempotency-Key";
     private final Instance<IdempotencyStore> stores;
@@ -42,7 +50,9 @@ public class Idempotency implements Filter {
         HttpServletRequest request = (HttpServletRequest) rawRequest;
         HttpServletResponse response = (HttpServletResponse) rawResponse;
         String key = request.getHeader(HEADER);
-        if (!request.getMethod().equals("POST") || key == null) {
+        if (!request.getMethod().equals("POST")
+                || key == null
+                || CODE_LISTS.matcher(path(request)).matches()) {
             chain.doFilter(request, response);
             return;
         }
@@ -107,7 +117,7 @@ public class Idempotency implements Filter {
             chain.doFilter(request, remembered);
             answered = remembered.getStatus() < 500;
             if (answered) {
-                stores.get().complete(who, key, withoutSecret(request.getRequestURI(), remembered.answer()));
+                stores.get().complete(who, key, withoutSecret(path(request), remembered.answer()));
             }
         } finally {
             if (!answered) {
@@ -119,9 +129,22 @@ public class Idempotency implements Filter {
 
     /** The answer for a repeated request, without the secret of a new key or link. */
     private static IdempotencyStore.Answer withoutSecret(String path, IdempotencyStore.Answer answer) {
-        return SECRET_ANSWERS.stream().anyMatch(path::endsWith)
-                ? new IdempotencyStore.Answer(answer.status(), answer.location(), Optional.empty(), new byte[0])
+        boolean secret = SECRET_PATHS.matcher(path).matches()
+                || SECRET_FIELDS
+                        .matcher(new String(answer.body(), StandardCharsets.UTF_8))
+                        .find();
+        return secret && answer.status() < HttpServletResponse.SC_BAD_REQUEST
+                ? new IdempotencyStore.Answer(
+                        answer.status(),
+                        answer.location().filter(location -> !location.contains("/links/")),
+                        Optional.empty(),
+                        new byte[0])
                 : answer;
+    }
+
+    /** Resources answer with a slash at the end too. */
+    private static String path(HttpServletRequest request) {
+        return request.getRequestURI().replaceFirst("/+$", "");
     }
 
     private static void replay(HttpServletResponse response, IdempotencyStore.Answer answer) throws IOException {

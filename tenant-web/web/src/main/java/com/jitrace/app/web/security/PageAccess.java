@@ -33,6 +33,7 @@ public final class PageAccess {
             "/console/application.xhtml",
             "/console/join.xhtml",
             "/console/password.xhtml",
+            "/console/forgot.xhtml",
             "/console/help.xhtml");
 
     static final Map<String, Set<Role>> PAGES = Map.ofEntries(
@@ -76,6 +77,7 @@ public final class PageAccess {
             Map.entry("/console/proposals.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/team.xhtml", TEAM),
             Map.entry("/console/account.xhtml", EVERYONE),
+            Map.entry("/console/mail.xhtml", EVERYONE),
             Map.entry("/console/security.xhtml", LOG),
             Map.entry("/console/network.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/platform.xhtml", Set.of(Role.OPERATOR)));

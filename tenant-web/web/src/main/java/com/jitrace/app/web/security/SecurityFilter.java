@@ -2,6 +2,7 @@ package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeptSessions;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -112,7 +113,8 @@ public class SecurityFilter implements Filter {
             return;
         }
         HttpServletRequest limited = new LimitedRequest(request, BodyRule.limit(asked.path(), asked.contentType()));
-        try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null)) {
+        try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null);
+                Caller.Visit visit = new Caller(ClientAddress.of(request)).enter()) {
             chain.doFilter(new BoundRequest(limited, response, sessions), response);
         } catch (IOException | ServletException | RuntimeException broken) {
             Answering.answer(

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,6 +88,41 @@ class IdempotencyTest {
             return files.filter(file -> file.getFileName().toString().matches("body.*\\.part"))
                     .count();
         }
+    }
+
+    @Test
+    void noSecretIsGivenAgain() throws Exception {
+        for (String path : List.of(
+                "people/keys/",
+                "people/keys/1/rotations",
+                "exports/1/links",
+                "password-links/accounts/1",
+                "applications")) {
+            assertThat(repeated(path, "secret").body()).as(path).isEmpty();
+        }
+        for (String body : List.of("{\"invitation\":\"x\"}", "{\"token\":\"x\"}", "{\"key\":\"jtk_x\"}")) {
+            assertThat(repeated("unlisted/" + body.length(), body).body())
+                    .as(body)
+                    .isEmpty();
+        }
+        assertThat(worked).hasValue(8);
+    }
+
+    @Test
+    void eachDownloadOfCodesReachesTheUseCaseThatCountsIt() throws Exception {
+        assertThat(repeated("supplies/draws/7F3KQ/lists", "codes").body()).isEqualTo("did codes");
+        assertThat(worked).hasValue(2);
+    }
+
+    private FakeWeb.Answer repeated(String path, String body) throws IOException, ServletException {
+        List<FakeWeb.Answer> answers = List.of(new FakeWeb.Answer(), new FakeWeb.Answer());
+        for (FakeWeb.Answer answer : answers) {
+            filter.doFilter(
+                    FakeWeb.request("POST", "/api/v1/" + path, Map.of("Idempotency-Key", path), body),
+                    answer.response(),
+                    work);
+        }
+        return answers.getLast();
     }
 
     @Test

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeyRequest;
+import com.jitrace.app.organisation.account.ManagingKeys;
 import com.jitrace.app.organisation.account.OwnAccount;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -32,13 +33,14 @@ public class AccountPage {
     private String secret = "";
 
     @Inject
+    private ManagingKeys keys;
+
+    @Inject
     AccountPage(OwnAccount own, CurrentUser user, Shell shell) {
         this.own = own;
         this.user = user;
         this.shell = shell;
     }
-
-    public record Row(String id, String label, String scopes, String until, boolean revoked) {}
 
     public record Choice(String id, String label) {}
 
@@ -58,18 +60,24 @@ public class AccountPage {
         return shell.go("signin", "password.changed") + "&lang=" + language;
     }
 
-    public List<Row> keys() {
-        return own.keys().stream()
-                .map(key -> new Row(
-                        key.id(),
-                        key.label(),
-                        key.scopes().stream()
-                                .sorted()
-                                .map(scope -> shell.say("scope." + scope.name()))
-                                .collect(Collectors.joining(", ")),
-                        shell.minute(key.expiresAt()),
-                        key.revoked()))
-                .toList();
+    public List<ManagingKeys.Key> keys() {
+        return keys.own();
+    }
+
+    public String purposes(ManagingKeys.Key key) {
+        return key.scopes().stream()
+                .sorted()
+                .map(scope -> shell.say("scope." + scope.name()))
+                .collect(Collectors.joining(", "));
+    }
+
+    public String lastUse(ManagingKeys.Key key) {
+        return key.usedAt() == 0 ? shell.say("keys.unused") : shell.minute(key.usedAt());
+    }
+
+    public @Nullable String rotate(String id) {
+        secret = keys.rotate(id).orElse("");
+        return secret.isEmpty() ? shell.refuse(shell.say("keys.not-rotated")) : null;
     }
 
     public List<Choice> scopeChoices() {
@@ -89,7 +97,7 @@ public class AccountPage {
                 || days > KeyRequest.VALID_MAX.toDays()) {
             return shell.refuse(shell.say("keys.incomplete", KeyRequest.VALID_MAX.toDays()));
         }
-        Optional<String> key = own.createKey(new KeyRequest(label, chosen, Duration.ofDays(days)));
+        Optional<String> key = keys.create(new KeyRequest(label, chosen, Duration.ofDays(days)));
         secret = key.orElse("");
         return key.isPresent() ? null : shell.refuse(shell.say("keys.too-many"));
     }
@@ -100,7 +108,7 @@ public class AccountPage {
     }
 
     public @Nullable String revoke(String id) {
-        return own.revokeKey(id) ? shell.go("account", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
+        return keys.revokeOwn(id) ? shell.go("account", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
     }
 
     public List<String> getScopes() {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.DomainName;
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,7 +29,7 @@ public class ApplyPage {
             "apply.prefixes-taken", "prefixes",
             "apply.contact-bad", "contact",
             "team.login-bad", "login",
-            "team.login-taken", "login",
+            "mail.address-bad", "mail",
             "apply.codes-bad", "codes");
 
     private final Applying applying;
@@ -40,6 +41,7 @@ public class ApplyPage {
     private String prefixes = "";
     private String contact = "";
     private String login = "";
+    private String mail = "";
     private long codes = 10_000;
 
     @Inject
@@ -54,8 +56,13 @@ public class ApplyPage {
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }
+        Optional<Recipient> to = Recipient.read(mail, shell.text().language());
+        if (to.isEmpty() && !mail.isBlank()) {
+            mark("mail.address-bad");
+            return null;
+        }
         Applying.Outcome outcome = applying.apply(
-                new BrandRequest(legalName, displayName, DomainName.in(domain), prefixes, contact, login, codes));
+                new BrandRequest(legalName, displayName, DomainName.in(domain), prefixes, contact, login, codes), to);
         if (outcome instanceof Applying.Applied applied) {
             return shell.go("application", "application.keep") + "&key=" + applied.key();
         }
@@ -128,5 +135,13 @@ public class ApplyPage {
 
     public void setCodes(long codes) {
         this.codes = codes;
+    }
+
+    public String getMail() {
+        return mail;
+    }
+
+    public void setMail(@Nullable String mail) {
+        this.mail = mail == null ? "" : mail;
     }
 }

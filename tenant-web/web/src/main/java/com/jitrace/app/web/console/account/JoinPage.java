@@ -33,6 +33,10 @@ public class JoinPage extends LinkForm {
         return welcome().map(Invitations.Welcome::organisation).orElse("");
     }
 
+    public String invitedBy() {
+        return welcome().map(Invitations.Welcome::invitedBy).orElse("");
+    }
+
     public String login() {
         return welcome().map(Invitations.Welcome::login).orElse("");
     }

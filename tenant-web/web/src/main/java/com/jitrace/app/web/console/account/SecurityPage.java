@@ -1,35 +1,63 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.ReadingSecurityLog;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The organisation's security log. */
+/** The organisation's security log, with a search and the check of its hashes. */
 @Named
 @RequestScoped
 public class SecurityPage {
-    private final SecurityLog log;
+    private static final int ROWS_MAX = 50;
+
+    private @Nullable List<SecurityEvent> found;
+
+    private final ReadingSecurityLog log;
+    private final Here here;
     private final Shell shell;
 
     @Inject
-    SecurityPage(SecurityLog log, Shell shell) {
+    SecurityPage(ReadingSecurityLog log, Here here, Shell shell) {
         this.log = log;
+        this.here = here;
         this.shell = shell;
     }
 
-    public record Row(long id, String at, String who, String what, String subject) {}
+    public record Choice(String value, String label) {}
 
-    public List<Row> lines() {
-        return log.newest().stream()
-                .map(e -> new Row(
-                        e.id(),
-                        shell.minute(e.at()),
-                        e.who(),
-                        shell.say("security." + e.kind().name()),
-                        e.subject()))
+    public List<Choice> kinds() {
+        return Stream.of(SecurityEvent.Kind.values())
+                .map(kind -> new Choice(kind.name(), shell.say("security." + kind)))
                 .toList();
+    }
+
+    private List<SecurityEvent> found() {
+        if (found == null) {
+            found = log.find(here.text("q"), here.text("state"), here.number("page", Long.MAX_VALUE), ROWS_MAX + 1);
+        }
+        return found;
+    }
+
+    public List<SecurityEvent> lines() {
+        return found().stream().limit(ROWS_MAX).toList();
+    }
+
+    /** The address of the older entries, or "". */
+    public String older() {
+        return found().size() > ROWS_MAX ? here.with("page", lines().getLast().id()) : "";
+    }
+
+    public @Nullable String check() {
+        ReadingSecurityLog.Check check = log.check();
+        return check.whole()
+                ? shell.go("security", "security.whole", check.entries())
+                : shell.refuse(shell.say("security.broken", check.entries()));
     }
 }

@@ -2,8 +2,10 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.HelpingWithPasswords;
+import com.jitrace.app.organisation.account.ManagingKeys;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -11,6 +13,7 @@ import jakarta.inject.Named;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +29,16 @@ public class TeamPage {
     private String name = "";
     private List<String> roles = List.of();
     private String member = "";
+    private String mail = "";
     private String link = "";
     private String helped = "";
     private String passwordLink = "";
 
     @Inject
     private HelpingWithPasswords helping;
+
+    @Inject
+    private ManagingKeys keys;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
@@ -44,7 +51,7 @@ public class TeamPage {
     public record Row(String id, String login, String name, String roles, boolean disabled, boolean helpable) {}
 
     /** An invited person without an account yet. */
-    public record Expected(String login, String name, String roles, String until) {}
+    public record Expected(String login, String name, String roles, String until, String invitedBy) {}
 
     public record Choice(String id, String label) {}
 
@@ -67,7 +74,7 @@ public class TeamPage {
 
     public List<Expected> expected() {
         return team.expected().stream()
-                .map(e -> new Expected(e.login(), e.name(), words(e.roles()), shell.minute(e.until())))
+                .map(e -> new Expected(e.login(), e.name(), words(e.roles()), shell.minute(e.until()), e.invitedBy()))
                 .toList();
     }
 
@@ -86,12 +93,28 @@ public class TeamPage {
     }
 
     public @Nullable String invite() {
-        Team.Change outcome = team.invite(login.trim(), name.trim(), chosen());
+        Optional<Recipient> to = Recipient.read(mail, shell.text().language());
+        if (to.isEmpty() && !mail.isBlank()) {
+            return shell.refuseAt("mail", shell.say("mail.address-bad"));
+        }
+        Team.Change outcome = team.invite(login.trim(), name.trim(), chosen(), to);
         if (outcome instanceof Team.Invited invited) {
             link = shell.site() + "/console/join.xhtml?token=" + invited.token();
             return null;
         }
-        return told(outcome, "");
+        return told(outcome, "team.mailed");
+    }
+
+    public @Nullable String withdraw(String invited) {
+        return told(team.withdraw(invited), "team.withdrawn");
+    }
+
+    public List<ManagingKeys.Key> keys() {
+        return isLeader() ? keys.ofOrganisation() : List.of();
+    }
+
+    public @Nullable String revoke(String id) {
+        return keys.revokeAny(id) ? shell.go("team", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
     }
 
     /** The link of the new invitation; shown only in this answer. */
@@ -174,5 +197,13 @@ public class TeamPage {
 
     public void setMember(@Nullable String member) {
         this.member = member == null ? "" : member;
+    }
+
+    public String getMail() {
+        return mail;
+    }
+
+    public void setMail(@Nullable String mail) {
+        this.mail = mail == null ? "" : mail;
     }
 }

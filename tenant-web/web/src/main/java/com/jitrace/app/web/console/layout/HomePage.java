@@ -84,7 +84,7 @@ public class HomePage {
     /** The signed-in user's unseen notifications. */
     public List<Todo> news() {
         return unseen().stream()
-                .map(notice -> new Todo(sentence(notice), notice.link()))
+                .map(notice -> new Todo(notice.sentence(shell.text()), notice.link()))
                 .toList();
     }
 
@@ -93,18 +93,6 @@ public class HomePage {
             unseen = notices.unseen();
         }
         return unseen;
-    }
-
-    private String sentence(Notification notice) {
-        String[] words = notice.argument().split(" ", 2);
-        String key = switch (notice.kind()) {
-            case "refused" -> "subject." + words[0];
-            case "job.done", "job.failed" -> "job.kind." + words[0];
-            case "approval.approved", "approval.declined" -> "approval.kind." + words[0];
-            default -> "";
-        };
-        String what = shell.text().has(key) ? shell.say(key, words[words.length - 1]) : notice.argument();
-        return shell.say("notice." + notice.kind(), what);
     }
 
     public long newest() {

@@ -1,0 +1,67 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.mail.Letter;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Language;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Locale;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Sends applicants the address of their page, and the decision. Anyone can name any mailbox, so the letters hold no word of the applicant. */
+@ApplicationScoped
+class MailingApplicants {
+    private static final String SEALED_AS = "application key";
+
+    private final MailQueue mail;
+    private final Sealing sealing;
+
+    @Inject
+    MailingApplicants(MailQueue mail, Sealing sealing) {
+        this.mail = mail;
+        this.sealing = sealing;
+    }
+
+    Optional<String> refusal(Session session, Recipient to) {
+        return mail.refusal(session, to, "applied");
+    }
+
+    void received(Session session, Application application, String key, Recipient to) {
+        Sql.of(
+                        "INSERT INTO applicant_mailbox (application_id, address, language, sealed_key) VALUES (?, ?, ?, ?)",
+                        application.id(),
+                        to.address(),
+                        to.language().name(),
+                        sealing.seal(SEALED_AS, application.id(), key))
+                .execute(session);
+        mail.add(session, MailQueue.APPLICANTS, letter(to, "applied", application, key));
+    }
+
+    /** Moves the application on; after a decision the applicant is told, and address and key are forgotten. */
+    void move(Session session, Application application, Application.State next) {
+        application.moveTo(next);
+        if (next == Application.State.ADMITTED || next == Application.State.DECLINED) {
+            Sql.of(
+                            "SELECT address, language, sealed_key FROM applicant_mailbox WHERE application_id = ? FOR UPDATE",
+                            application.id())
+                    .list(
+                            session,
+                            row -> letter(
+                                    new Recipient(row.getString(1), Language.valueOf(row.getString(2))),
+                                    next.name().toLowerCase(Locale.ROOT),
+                                    application,
+                                    sealing.open(SEALED_AS, application.id(), row.getString(3))))
+                    .forEach(letter -> mail.add(session, MailQueue.APPLICANTS, letter));
+            Sql.of("DELETE FROM applicant_mailbox WHERE application_id = ?", application.id())
+                    .execute(session);
+        }
+    }
+
+    private static Letter letter(Recipient to, String kind, Application application, String key) {
+        return Letter.of(to, kind, "/console/application.xhtml?key=" + key, application.reference());
+    }
+}

@@ -1,0 +1,37 @@
+package com.jitrace.app.organisation.account;
+
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where the request of this thread comes from. It is no bean, because jobs and start-up work ask for it without a request.
+ *
+ * @param address in digits as {@link java.net.InetAddress#getHostAddress} writes them; "" without a request
+ */
+public record Caller(String address) {
+    private static final ThreadLocal<Caller> CURRENT = new ThreadLocal<>();
+    private static final int NET_GROUPS = 3;
+
+    /** Ends the request. */
+    public interface Visit extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    public static Caller current() {
+        return Objects.requireNonNullElseGet(CURRENT.get(), () -> new Caller(""));
+    }
+
+    public Visit enter() {
+        CURRENT.set(this);
+        return CURRENT::remove;
+    }
+
+    /** The part of the net that one customer of a provider can have: /24 or /48. */
+    public String net() {
+        return Stream.of(address.split("[.:]"))
+                .limit(NET_GROUPS)
+                .collect(Collectors.joining(address.contains(":") ? ":" : "."));
+    }
+}

@@ -1,0 +1,118 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.mail.Letter;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.QueuedMail;
+import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.text.Language;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Lets each signed-in person choose the own address, and what is sent to it how often. */
+@ApplicationScoped
+public class ChoosingMail {
+    private static final Duration LINK_VALID = Duration.ofDays(3);
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    private RandomGenerator chance;
+
+    private final Databases databases;
+    private final Accounts accounts;
+    private final MailQueue mail;
+    private final SecurityLog log;
+    private final CurrentUser user;
+
+    @Inject
+    ChoosingMail(Databases databases, Accounts accounts, MailQueue mail, SecurityLog log, CurrentUser user) {
+        this.databases = databases;
+        this.accounts = accounts;
+        this.mail = mail;
+        this.log = log;
+        this.user = user;
+    }
+
+    public Mailbox own() {
+        return databases.control(session -> Mailbox.of(session, user.required().accountId()));
+    }
+
+    /** Sends a link to a new address; returns the key of a text when it is refused. It takes the password, because the address can replace it. */
+    public Optional<String> ask(Recipient to, String password) {
+        SignedIn who = user.required();
+        String token = Secrets.random(chance);
+        return accounts.refusePassword(who, password)
+                .or(() -> databases.control(session -> {
+                    Optional<String> refusal = mail.refusal(session, to, "address");
+                    if (refusal.isEmpty()) {
+                        Mailbox.stored(session, who.accountId())
+                                .want(to, token, clock.millis() + LINK_VALID.toMillis());
+                        mail.add(
+                                session,
+                                who.organisationId(),
+                                Letter.of(to, "address", "/console/mail.xhtml?code=" + token));
+                    }
+                    return refusal;
+                }));
+    }
+
+    /** The link works only for the signed-in person who asked for it, so a mistyped address gives a stranger nothing. */
+    public boolean confirm(String token) {
+        Optional<Recipient> wanted = own().wantedWith(token, clock.millis());
+        wanted.ifPresent(to -> replace(box -> box.confirm(to)));
+        return wanted.isPresent();
+    }
+
+    public void remove() {
+        replace(Mailbox::clear);
+    }
+
+    /** The address that ends is told, and the links for a new password that it got end too. */
+    private void replace(Consumer<Mailbox> change) {
+        SignedIn who = user.required();
+        databases.control(session -> {
+            Mailbox box = Mailbox.stored(session, who.accountId());
+            box.recipient()
+                    .ifPresent(old -> mail.add(
+                            session, who.organisationId(), Letter.of(old, "address-ended", "/console/mail.xhtml")));
+            PasswordLinks.endAll(session, who.accountId(), clock.millis());
+            change.accept(box);
+            return true;
+        });
+        log.record(who, SecurityEvent.Kind.MAIL_ADDRESS, "");
+    }
+
+    public void choose(Map<Mailbox.Topic, Mailbox.Pace> paces, Language language) {
+        databases.control(session -> {
+            Mailbox.stored(session, user.required().accountId()).choose(paces, language);
+            return true;
+        });
+    }
+
+    /** Letters that have not arrived: the own ones; for administrators those of the organisation, for leading operators those to applicants too. */
+    public List<QueuedMail> undelivered() {
+        SignedIn who = user.required();
+        Mailbox own = own();
+        return databases.control(session -> {
+            boolean leads = session.find(Account.class, who.accountId()).leads();
+            return mail
+                    .undelivered(
+                            session,
+                            who.has(Role.OPERATOR)
+                                    ? List.of(who.organisationId(), MailQueue.APPLICANTS)
+                                    : List.of(who.organisationId()))
+                    .stream()
+                    .filter(one -> leads || List.of(own.address(), own.wanted()).contains(one.address()))
+                    .toList();
+        });
+    }
+}

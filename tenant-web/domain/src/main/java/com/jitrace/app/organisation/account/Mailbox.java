@@ -1,0 +1,116 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.text.Language;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Where a person gets mail, and which; a row of the control database. An address counts once a link that was sent to it has been used. */
+@Entity
+@Table(name = "mailbox")
+public class Mailbox {
+    public enum Topic {
+        APPROVALS,
+        ALERTS,
+        SECURITY,
+        WORK
+    }
+
+    public enum Pace {
+        AT_ONCE,
+        DAILY,
+        NEVER
+    }
+
+    @Id
+    private String accountId;
+
+    private String address = "";
+
+    @Enumerated(EnumType.STRING)
+    private Language language = Language.ENGLISH;
+
+    private String choices = "";
+    private String wanted = "";
+    private String tokenHash = "";
+    private long tokenUntil;
+
+    @SuppressWarnings("NullAway.Init")
+    protected Mailbox() {}
+
+    private Mailbox(String accountId) {
+        this.accountId = accountId;
+    }
+
+    /** The account's mailbox, or an empty one that is not stored. */
+    public static Mailbox of(Session session, String accountId) {
+        return Objects.requireNonNullElseGet(session.find(Mailbox.class, accountId), () -> new Mailbox(accountId));
+    }
+
+    static Mailbox stored(Session session, String accountId) {
+        Mailbox box = of(session, accountId);
+        session.persist(box);
+        return box;
+    }
+
+    public Optional<Recipient> recipient() {
+        return Recipient.read(address, language);
+    }
+
+    /** The confirmed address, or "". */
+    public String address() {
+        return address;
+    }
+
+    /** The address that waits for its confirmation, or "". */
+    public String wanted() {
+        return wanted;
+    }
+
+    public Pace pace(Topic topic) {
+        return Stream.of(Pace.values())
+                .filter(pace -> choices.contains(topic + "=" + pace))
+                .findFirst()
+                .orElse(topic == Topic.WORK ? Pace.DAILY : Pace.AT_ONCE);
+    }
+
+    void choose(Map<Topic, Pace> paces, Language chosen) {
+        choices = Stream.of(Topic.values())
+                .map(topic -> topic + "=" + paces.getOrDefault(topic, pace(topic)))
+                .collect(Collectors.joining(" "));
+        language = chosen;
+    }
+
+    void want(Recipient to, String token, long until) {
+        wanted = to.address();
+        language = to.language();
+        tokenHash = Secrets.sha256(token);
+        tokenUntil = until;
+    }
+
+    Optional<Recipient> wantedWith(String token, long now) {
+        return Recipient.read(wanted, language)
+                .filter(to -> now < tokenUntil && tokenHash.equals(Secrets.sha256(token)));
+    }
+
+    void confirm(Recipient to) {
+        clear();
+        address = to.address();
+        language = to.language();
+    }
+
+    void clear() {
+        address = "";
+        wanted = "";
+        tokenHash = "";
+    }
+}

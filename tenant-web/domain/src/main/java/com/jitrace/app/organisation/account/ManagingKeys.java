@@ -1,0 +1,166 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** Lets people make, replace and revoke their API keys, and administrators see and revoke all keys of the organisation. */
+@ApplicationScoped
+@Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+public class ManagingKeys {
+    /** A replaced key works until its end. */
+    public enum State {
+        VALID,
+        REPLACED,
+        EXPIRED,
+        REVOKED
+    }
+
+    /**
+     * An API key without its secret.
+     *
+     * @param owner sign-in name
+     * @param usedAt to the minute; 0 when no use is known
+     */
+    public record Key(
+            String id, String owner, String label, Set<Scope> scopes, long expiresAt, long usedAt, State state) {
+        public boolean works() {
+            return state == State.VALID || state == State.REPLACED;
+        }
+    }
+
+    /** How long a replaced key works beside its successor. */
+    static final Duration OVERLAP = Duration.ofDays(7);
+
+    private static final int KEYS_MAX = 50;
+
+    @Inject
+    private Team team;
+
+    private final Databases databases;
+    private final Accounts accounts;
+    private final SecurityLog log;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    ManagingKeys(Databases databases, Accounts accounts, SecurityLog log, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.accounts = accounts;
+        this.log = log;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** Returns the secret, which cannot be shown again. Empty when there are too many keys. */
+    public Optional<String> create(KeyRequest wish) {
+        SignedIn who = user.required();
+        if (own().stream().filter(Key::works).count() >= KEYS_MAX) {
+            return Optional.empty();
+        }
+        String key = databases.control(session -> accounts.addKey(session, who.accountId(), wish));
+        log.record(who, SecurityEvent.Kind.KEY_CREATED, wish.label());
+        return Optional.of(key);
+    }
+
+    /** Returns the secret of a successor with the same label, scopes and lifetime. Empty unless this is an own valid key without a successor. */
+    public Optional<String> rotate(String id) {
+        SignedIn who = user.required();
+        return databases.control(session -> locked(session, ofOwner(session), id)
+                .filter(key -> state(key) == State.VALID)
+                .map(key -> {
+                    databases.afterCommit(() -> log.record(who, SecurityEvent.Kind.KEY_ROTATED, key.label()));
+                    return accounts.addKey(session, who.accountId(), key.replace(clock.millis(), OVERLAP));
+                }));
+    }
+
+    /** The person's keys, newest first. */
+    public List<Key> own() {
+        return databases.control(session -> described(session, ofOwner(session)));
+    }
+
+    /** The keys of all people of the organisation that have not ended; for administrators. */
+    public List<Key> ofOrganisation() {
+        team.leader();
+        return databases.control(session -> described(session, ofTeam(session))).stream()
+                .filter(Key::works)
+                .toList();
+    }
+
+    /** False when the person has no such key. */
+    public boolean revokeOwn(String id) {
+        return revoke(this::ofOwner, id);
+    }
+
+    /** False when the organisation has no such key; for administrators. */
+    public boolean revokeAny(String id) {
+        team.leader();
+        return revoke(this::ofTeam, id);
+    }
+
+    private boolean revoke(Function<Session, List<ApiKey>> among, String id) {
+        Optional<String> label = databases.control(session -> locked(session, among.apply(session), id)
+                .filter(key -> !key.revoked())
+                .map(key -> {
+                    key.revoke(clock.millis());
+                    return key.label();
+                }));
+        label.ifPresent(name -> log.record(user.required(), SecurityEvent.Kind.KEY_REVOKED, name));
+        return label.isPresent();
+    }
+
+    private static Optional<ApiKey> locked(Session session, List<ApiKey> among, String id) {
+        session.clear(); // the row is read again under the lock
+        return among.stream()
+                .filter(key -> key.id().equals(id))
+                .findFirst()
+                .map(key -> session.find(ApiKey.class, key.hash(), LockModeType.PESSIMISTIC_WRITE));
+    }
+
+    private List<ApiKey> ofOwner(Session session) {
+        return of(session, List.of(user.required().accountId()));
+    }
+
+    private List<ApiKey> ofTeam(Session session) {
+        return of(
+                session,
+                Team.all(session, user.required().organisation()).stream()
+                        .map(Account::id)
+                        .toList());
+    }
+
+    private static List<ApiKey> of(Session session, List<String> owners) {
+        return session.createQuery(
+                        "from ApiKey k where k.accountId in (:owners) order by k.createdAt desc", ApiKey.class)
+                .setParameterList("owners", owners)
+                .list();
+    }
+
+    private List<Key> described(Session session, List<ApiKey> keys) {
+        return keys.stream()
+                .map(key -> new Key(
+                        key.id(),
+                        session.find(Account.class, key.accountId()).login(),
+                        key.label(),
+                        key.scopes(),
+                        key.expiresAt(),
+                        key.usedAt(),
+                        state(key)))
+                .toList();
+    }
+
+    private State state(ApiKey key) {
+        if (!key.validAt(clock.millis())) {
+            return key.revoked() ? State.REVOKED : State.EXPIRED;
+        }
+        return key.replaced() ? State.REPLACED : State.VALID;
+    }
+}

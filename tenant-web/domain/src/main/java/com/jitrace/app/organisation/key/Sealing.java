@@ -1,0 +1,36 @@
+package com.jitrace.app.organisation.key;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.random.RandomGenerator;
+
+/** Encrypts secrets of the control database that must be read again, under the key-encryption key. */
+@ApplicationScoped
+public class Sealing {
+    private static final String OWNER = "the platform";
+
+    private final KeyEncryptionKey kek;
+    private final RandomGenerator chance;
+
+    @Inject
+    Sealing(KeyEncryptionKey kek, RandomGenerator chance) {
+        this.kek = kek;
+        this.chance = chance;
+    }
+
+    /** Base64url; it opens only with the same kind and name. */
+    public String seal(String kind, String name, String secret) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(
+                        Wrapping.wrap(kek.bytes(), secret.getBytes(StandardCharsets.UTF_8), OWNER, kind, name, chance));
+    }
+
+    public String open(String kind, String name, String sealed) {
+        return new String(
+                Wrapping.unwrap(kek.bytes(), Base64.getUrlDecoder().decode(sealed), OWNER, kind, name),
+                StandardCharsets.UTF_8);
+    }
+}

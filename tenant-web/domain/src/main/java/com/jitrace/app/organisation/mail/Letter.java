@@ -1,0 +1,47 @@
+package com.jitrace.app.organisation.mail;
+
+import com.jitrace.app.text.Texts;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What a mail says.
+ *
+ * @param kind its subject is the text {@code letter.<kind>}
+ * @param link the only one: a path of this site
+ */
+public record Letter(Recipient to, String kind, String link, List<String> paragraphs) {
+    public Letter {
+        paragraphs = paragraphs.stream()
+                .map(text -> text.replaceAll("\\p{Cntrl}", " "))
+                .toList();
+    }
+
+    /** A letter with the text {@code letter.<kind>.text}. */
+    public static Letter of(Recipient to, String kind, String link, Object... values) {
+        return new Letter(to, kind, link, List.of(Texts.in(to.language()).say("letter." + kind + ".text", values)));
+    }
+
+    String subject() {
+        return "JiTrace: " + Texts.in(to.language()).say("letter." + kind);
+    }
+
+    String plain(String site) {
+        return String.join("\r\n\r\n", paragraphs) + "\r\n\r\n" + site + link + "\r\n";
+    }
+
+    /** Loads nothing, and the link shows where it leads. */
+    String html(String site) {
+        String address = escaped(site + link);
+        return "<!DOCTYPE html><html lang=\"" + to.language().tag()
+                + "\"><body style=\"font:16px/1.5 sans-serif;max-width:36em\">"
+                + paragraphs.stream()
+                        .map(text -> "<p>" + escaped(text) + "</p>")
+                        .collect(Collectors.joining())
+                + "<p><a href=\"" + address + "\">" + address + "</a></p></body></html>";
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    }
+}

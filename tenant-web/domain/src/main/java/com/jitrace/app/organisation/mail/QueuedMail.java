@@ -1,0 +1,124 @@
+package com.jitrace.app.organisation.mail;
+
+import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.text.Language;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Duration;
+import java.util.List;
+
+/** A letter in the queue, as a row of the control database: waiting → sent or bounced; or held for the daily letter → merged into it. */
+@Entity
+@Table(name = "queued_mail")
+public class QueuedMail {
+    public enum State {
+        HELD,
+        MERGED,
+        WAITING,
+        SENT,
+        BOUNCED
+    }
+
+    static final Duration TRIED_FOR = Duration.ofDays(5);
+    private static final long PAUSE_MINUTES_MAX = 30;
+    private static final int FAULT_CHARACTERS_MAX = 200;
+    private static final String SEALED_AS = "letter";
+
+    @Id
+    private String id;
+
+    private String organisationId;
+    private String address;
+
+    @Enumerated(EnumType.STRING)
+    private Language language;
+
+    private String kind;
+    private String content;
+
+    @Enumerated(EnumType.STRING)
+    private State state = State.WAITING;
+
+    private int attempts;
+    private String fault = "";
+    private long createdAt;
+    private long dueAt;
+
+    @SuppressWarnings("NullAway.Init")
+    protected QueuedMail() {}
+
+    QueuedMail(String id, String organisationId, Letter letter, Sealing sealing, long now) {
+        this.id = id;
+        this.organisationId = organisationId;
+        this.address = letter.to().address();
+        this.language = letter.to().language();
+        this.kind = letter.kind();
+        this.content = sealing.seal(SEALED_AS, address, letter.link() + "\n" + String.join("\n", letter.paragraphs()));
+        this.createdAt = now;
+        this.dueAt = now;
+    }
+
+    Letter letter(Sealing sealing) {
+        List<String> lines = sealing.open(SEALED_AS, address, content).lines().toList();
+        return new Letter(new Recipient(address, language), kind, lines.getFirst(), lines.subList(1, lines.size()));
+    }
+
+    String id() {
+        return id;
+    }
+
+    String organisationId() {
+        return organisationId;
+    }
+
+    public String address() {
+        return address;
+    }
+
+    public String kind() {
+        return kind;
+    }
+
+    public boolean isBounced() {
+        return state == State.BOUNCED;
+    }
+
+    /** What the mail server answered to the last attempt, or "". */
+    public String fault() {
+        return fault;
+    }
+
+    public long createdAt() {
+        return createdAt;
+    }
+
+    void holdUntil(long time) {
+        state = State.HELD;
+        dueAt = time;
+    }
+
+    /** No other web node takes it until then. */
+    void attemptUntil(long time) {
+        attempts++;
+        dueAt = time;
+    }
+
+    void end(State as) {
+        state = as;
+        content = "";
+        fault = "";
+    }
+
+    void failed(String why, boolean forGood, long now) {
+        if (forGood || now - createdAt >= TRIED_FOR.toMillis()) {
+            end(State.BOUNCED);
+        }
+        fault = why.substring(0, Math.min(why.length(), FAULT_CHARACTERS_MAX));
+        dueAt = now
+                + Duration.ofMinutes(Math.min(PAUSE_MINUTES_MAX, (long) attempts * attempts))
+                        .toMillis();
+    }
+}

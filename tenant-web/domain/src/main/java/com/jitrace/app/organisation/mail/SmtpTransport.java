@@ -1,0 +1,74 @@
+package com.jitrace.app.organisation.mail;
+
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.MimeMessage;
+import java.net.URI;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+
+/** Hands messages to a mail server. TLS with a checked certificate is required unless the server is on this machine. */
+public final class SmtpTransport implements MailTransport {
+    private static final int ANSWER_MILLIS_MAX = 30_000;
+    private static final int STARTTLS_PORT = 587;
+    private static final int TLS_PORT = 465;
+
+    private final Properties properties;
+    private final String user;
+    private final String password;
+
+    /**
+     * @param server smtp://host[:port] or smtps://host[:port]
+     * @param user "" for a server that wants no login
+     */
+    public SmtpTransport(URI server, String user, String password) {
+        this.properties = properties(server);
+        this.user = user;
+        this.password = password;
+    }
+
+    static Properties properties(URI server) {
+        boolean tls = "smtps".equals(server.getScheme());
+        if (server.getHost() == null || !(tls || "smtp".equals(server.getScheme()))) {
+            throw new IllegalArgumentException("JITRACE_MAIL_SERVER must look like smtp://mail.example.com:587");
+        }
+        boolean upgrade = !tls && !Set.of("127.0.0.1", "localhost").contains(server.getHost());
+        Properties all = new Properties();
+        Map.<String, Object>of(
+                        "host",
+                        server.getHost(),
+                        "port",
+                        server.getPort() > 0 ? server.getPort() : tls ? TLS_PORT : STARTTLS_PORT,
+                        "ssl.enable",
+                        tls,
+                        "ssl.checkserveridentity",
+                        true,
+                        "starttls.enable",
+                        upgrade,
+                        "starttls.required",
+                        upgrade,
+                        "connectiontimeout",
+                        ANSWER_MILLIS_MAX,
+                        "timeout",
+                        ANSWER_MILLIS_MAX,
+                        // a missing farewell must not make a delivered message look failed
+                        "quitwait",
+                        false)
+                .forEach((name, value) -> all.setProperty("mail.smtp." + name, value.toString()));
+        return all;
+    }
+
+    @Override
+    public void send(MimeMessage message) throws MessagingException {
+        try (Transport transport = Session.getInstance(properties).getTransport("smtp")) {
+            if (user.isEmpty()) {
+                transport.connect();
+            } else {
+                transport.connect(user, password);
+            }
+            transport.sendMessage(message, message.getAllRecipients());
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.organisation.notification;
+
+import com.jitrace.app.organisation.account.WrongTries;
+import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Sends mail, and forgets old letters and wrong tries, on one thread until it is interrupted. */
+@ApplicationScoped
+public class MailLoop implements Runnable {
+    private static final Logger LOG = Logger.getLogger(MailLoop.class.getName());
+    private static final Duration ROUND_EACH = Duration.ofSeconds(3);
+    private static final int NOTIFICATIONS_EACH_ROUNDS = 10;
+    private static final int FORGETTING_EACH_ROUNDS = 1_200;
+
+    private final Organisations organisations;
+    private final MailingNotifications notifications;
+    private final SendingMail sending;
+    private final WrongTries tries;
+
+    @Inject
+    MailLoop(Organisations organisations, MailingNotifications notifications, SendingMail sending, WrongTries tries) {
+        this.organisations = organisations;
+        this.notifications = notifications;
+        this.sending = sending;
+        this.tries = tries;
+    }
+
+    @Override
+    public void run() {
+        for (long round = 0; !Thread.currentThread().isInterrupted(); round++) {
+            try {
+                Thread.sleep(ROUND_EACH);
+            } catch (InterruptedException e) {
+                return;
+            }
+            if (round % NOTIFICATIONS_EACH_ROUNDS == 0) {
+                attempt(() -> organisations.all().forEach(one -> attempt(() -> notifications.round(one.id()))));
+            }
+            if (round % FORGETTING_EACH_ROUNDS == 0) {
+                attempt(sending::forgetOld);
+                attempt(tries::forgetOld);
+            }
+            attempt(sending::round);
+        }
+    }
+
+    private static void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "a step of sending mail failed; it is tried again", e);
+        }
+    }
+}

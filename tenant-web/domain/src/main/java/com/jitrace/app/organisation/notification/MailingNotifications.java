@@ -1,0 +1,77 @@
+package com.jitrace.app.organisation.notification;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.mail.Letter;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Turns notifications into letters as their readers chose. They lie in two databases, so a letter is named after its notification and added once. */
+@ApplicationScoped
+public class MailingNotifications {
+    private static final int ROUND_ROWS_MAX = 500;
+
+    private final Databases databases;
+    private final Accounts accounts;
+    private final MailQueue mail;
+
+    @Inject
+    MailingNotifications(Databases databases, Accounts accounts, MailQueue mail) {
+        this.databases = databases;
+        this.accounts = accounts;
+        this.mail = mail;
+    }
+
+    public void round(OrganisationId organisation) {
+        List<Notification> fresh = databases.of(
+                organisation,
+                session -> session.createQuery(
+                                "from Notification n where n.toMail = 1 order by n.id", Notification.class)
+                        .setMaxResults(ROUND_ROWS_MAX)
+                        .list());
+        for (Notification one : fresh) {
+            List<String> readers = readers(organisation, one);
+            databases.control(session -> {
+                readers.forEach(reader -> add(session, organisation, one, reader));
+                return true;
+            });
+            databases.of(
+                    organisation,
+                    session -> session.createMutationQuery("update Notification n set n.toMail = 0 where n.id = :id")
+                            .setParameter("id", one.id())
+                            .executeUpdate());
+        }
+    }
+
+    private List<String> readers(OrganisationId organisation, Notification one) {
+        return one.roles().isEmpty()
+                ? accounts.standing(one.accountId()).map(enabled -> one.accountId()).stream()
+                        .toList()
+                : accounts.having(organisation, one.roles()).stream()
+                        .filter(id -> !id.equals(one.accountId()))
+                        .toList();
+    }
+
+    private void add(Session session, OrganisationId organisation, Notification one, String reader) {
+        Mailbox box = Mailbox.of(session, reader);
+        Mailbox.Pace pace = box.pace(one.topic());
+        box.recipient().filter(to -> pace != Mailbox.Pace.NEVER).ifPresent(to -> {
+            Texts texts = Texts.in(to.language());
+            Letter letter = new Letter(
+                    to, one.topic().name(), one.link(), List.of(one.sentence(texts), texts.say("letter.why")));
+            mail.addOnce(
+                    session,
+                    Secrets.sha256(reader + " " + one.id() + " " + one.toldAt()),
+                    organisation.value(),
+                    letter,
+                    pace == Mailbox.Pace.DAILY);
+        });
+    }
+}

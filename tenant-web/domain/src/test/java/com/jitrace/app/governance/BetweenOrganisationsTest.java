@@ -1,0 +1,98 @@
+package com.jitrace.app.governance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.capture.ImportingMovements;
+import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.assembly.AsBuilt;
+import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.entry.Stock;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class BetweenOrganisationsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestChannel WINE = TestChannel.of("Walled");
+    private static final TestOrganisation RIVAL = TestOrganisation.brand(APPLICATION, "Rival");
+    private static final String CODE = "partners.not-for-shipping";
+    private static final Recorded REFUSED = new Recorded.NotRecorded(List.of(new Recorded.Trouble("", CODE)));
+
+    @Test
+    void goodsGoOnlyToThoseWhomTheBrandLetsThePartnerSee() {
+        WINE.ship(WINE.items(0, 0));
+        WINE.receive(WINE.items(0, 0));
+        String unseen =
+                TestOrganisation.partner(APPLICATION, "Unseen", WINE.brand()).party(WINE.brand());
+        for (String to : List.of(RIVAL.party(RIVAL), unseen, "0".repeat(32))) {
+            assertThat(ship(to)).isEqualTo(REFUSED);
+        }
+        ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
+        byte[] file = ("code,region,to\n" + WINE.code(0) + ",DE-HH," + unseen + "\n").getBytes(StandardCharsets.UTF_8);
+        assertThat(WINE.asShop(
+                        () -> importing.commit(((ImportingMovements.DryRun) importing.read("ship", file)).id(), false)))
+                .isEqualTo(new ImportingMovements.NotTaken(CODE));
+        TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
+    }
+
+    private static Recorded ship(String to) {
+        return WINE.asShop(
+                () -> APPLICATION.the(MovingItems.class).ship(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG)));
+    }
+
+    @Test
+    void countedPiecesAreNotHandedToAStranger() {
+        AssemblyRecorder.Flow over = new AssemblyRecorder.Flow(Stock.Flow.OVER, 1, Optional.of(RIVAL.party(RIVAL)));
+        assertThat(WINE.asBrand(() ->
+                        APPLICATION.the(AssemblingItems.class).count(WINE.product(), "L-1", over, Optional.empty())))
+                .isEqualTo(REFUSED);
+    }
+
+    @Test
+    void aPartnerLearnsNothingOfTheBillOfAnItemThatItDoesNotHold() {
+        WINE.ship(WINE.items(5, 5));
+        WINE.receive(WINE.items(5, 5));
+        Supplier<AsBuilt> compare = () -> APPLICATION
+                .the(AssemblingItems.class)
+                .compare(new AssemblingItems.Scanned(WINE.code(5), List.of(), List.of()), true);
+        assertThat(WINE.shop().as(Role.CLERK, compare).troubles())
+                .extracting(Recorded.Trouble::code)
+                .as("the holder's answer comes from the bill")
+                .contains("assembly.no-bill");
+        WINE.sell(WINE.items(5, 5));
+        assertThat(WINE.shop().as(Role.CLERK, compare).troubles())
+                .extracting(Recorded.Trouble::code)
+                .containsExactly("assembly.item-not-here");
+    }
+
+    @Test
+    void twoBrandsThatInviteTheSameNewPartnerDoNotShareIt() throws Exception {
+        List<Callable<InvitingPartners.Outcome>> both = Stream.of(WINE.brand(), RIVAL)
+                .map(brand -> brand.person(Role.BRAND_ADMIN))
+                .<Callable<InvitingPartners.Outcome>>map(admin -> () -> APPLICATION.as(
+                        admin,
+                        () -> APPLICATION
+                                .the(InvitingPartners.class)
+                                .inviteNew("Wanted Twice", "guest@" + admin.accountId())))
+                .toList();
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            List<Future<InvitingPartners.Outcome>> done = threads.invokeAll(both);
+            assertThat(List.of(done.get(0).get(), done.get(1).get()))
+                    .hasAtLeastOneElementOfType(InvitingPartners.Invited.class)
+                    .contains(new InvitingPartners.NotInvited("apply.name-taken"));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package com.jitrace.app.organisation.account;
+
+import static com.jitrace.app.testing.TestPeople.PASSWORD;
+import static com.jitrace.app.testing.TestPeople.colleague;
+import static com.jitrace.app.testing.TestPeople.signInFrom;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.governance.Applying;
+import com.jitrace.app.governance.BrandRequest;
+import com.jitrace.app.governance.FollowingApplication;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class WrongTriesTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final SignedIn ADMIN =
+            TestOrganisation.partner(APPLICATION, "Guessed").person(Role.DISTRIBUTOR);
+
+    @Test
+    void aKnownAndAnUnknownNameGetTheSameAnswersAndTheOwnerComesInFromAnotherNet() {
+        colleague(ADMIN, "anne@guessed", Role.CLERK);
+        assertThat(guesses("anne@guessed")).isEqualTo(guesses("anne@nowhere")).contains(new Accounts.WaitFirst(2));
+        assertThat(signInFrom("192.0.2.99", "anne@guessed", PASSWORD)).isInstanceOf(Accounts.WaitFirst.class);
+        assertThat(signInFrom("192.0.2.99", "änne@guessed", PASSWORD)).isInstanceOf(Accounts.WrongNameOrPassword.class);
+        assertThat(signInFrom("198.51.100.1", "Anne@guessed", PASSWORD)).isInstanceOf(Accounts.Welcome.class);
+    }
+
+    private static List<Accounts.SignIn> guesses(String login) {
+        return IntStream.range(0, 7)
+                .mapToObj(i -> signInFrom("192.0.2." + i, login, "a guess"))
+                .toList();
+    }
+
+    @Test
+    void guessesFromManyNetsLeaveEachNetOneTryForADay() {
+        WrongTries tries = APPLICATION.the(WrongTries.class);
+        for (int net = 0; net <= WrongTries.ALL_NETS_TRIES_MAX; net++) {
+            assertThat(tries.take("many", "net " + net)).isZero();
+        }
+        assertThat(tries.take("many", "net 0")).isEqualTo(900);
+        APPLICATION.clock().move(Duration.ofHours(25));
+        tries.forgetOld();
+        assertThat(List.of(tries.take("many", "net 0"), tries.take("many", "net 0")))
+                .containsOnly(0L);
+    }
+
+    @Test
+    void anApplicationDoesNotTellThatANameExists() {
+        colleague(ADMIN, "taken@guessed", Role.CLERK);
+        Applying.Applied applied = (Applying.Applied) APPLICATION
+                .the(Applying.class)
+                .apply(
+                        new BrandRequest(
+                                "Curious Ltd", "Curious", "curious.example", "4099001", "C", "taken@guessed", 1),
+                        Optional.empty());
+        assertThat(APPLICATION
+                        .the(FollowingApplication.class)
+                        .look(applied.key())
+                        .orElseThrow()
+                        .loginFree())
+                .isTrue();
+    }
+}

@@ -1,0 +1,297 @@
+package com.jitrace.app.organisation.mail;
+
+import static com.jitrace.app.testing.TestPeople.PASSWORD;
+import static com.jitrace.app.testing.TestPeople.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.code.ExportingCodes;
+import com.jitrace.app.governance.Admission;
+import com.jitrace.app.governance.Applying;
+import com.jitrace.app.governance.BrandRequest;
+import com.jitrace.app.governance.FollowingApplication;
+import com.jitrace.app.governance.JudgingApplications;
+import com.jitrace.app.organisation.account.ChoosingMail;
+import com.jitrace.app.organisation.account.HelpingWithPasswords;
+import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.notification.MailingNotifications;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.Language;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MailTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Post");
+    private static final SignedIn ADMIN = BRAND.person(Role.BRAND_ADMIN);
+
+    private final SmtpServer server = APPLICATION.the(SmtpServer.class);
+    private final SendingMail sending = APPLICATION.the(SendingMail.class);
+    private final ChoosingMail choosing = APPLICATION.the(ChoosingMail.class);
+    private final PasswordLinks passwords = APPLICATION.the(PasswordLinks.class);
+
+    private record Mail(String subject, String plain, String html) {
+        String secret() {
+            return plain.strip().replaceFirst("(?s).*=", "");
+        }
+    }
+
+    @Test
+    void aPersonIsInvitedAndReplacesALostPasswordByMailInTheOwnLanguage() {
+        mailInvitation("wei@post.example", Language.CHINESE);
+        assertThat(last("wei@post.example").subject()).isEqualTo("JiTrace: 您的邀请");
+        join(last("wei@post.example").secret());
+        passwords.sendTo("none@post.example");
+        for (int i = 0; i < 8; i++) {
+            passwords.sendTo("wei@post.example");
+        }
+        assertThat(inbox("wei@post.example")).hasSize(1 + MailQueue.HOURLY_LETTERS_MAX);
+        assertThat(last("wei@post.example").plain()).contains("设置新密码");
+        assertThat(passwords.choose(last("wei@post.example").secret(), "a lamp beside seven rivers"))
+                .isInstanceOf(PasswordLinks.Chosen.class);
+        assertThat(inbox("wei@post.example"))
+                .allMatch(mail -> passwords.login(mail.secret()).isEmpty());
+    }
+
+    @Test
+    void anAddressCountsWhenItsOwnerConfirmsItAndEndsWithAHelpersLink() {
+        SignedIn ida = reader("ida@post.example");
+        Recipient next = new Recipient("new@post.example", Language.ENGLISH);
+        assertThat(APPLICATION.as(ida, () -> choosing.ask(next, "a guess"))).contains("password.old-wrong");
+        APPLICATION.as(ida, () -> choosing.ask(next, PASSWORD));
+        passwords.sendTo("ida@post.example");
+        String reset = last("ida@post.example").secret();
+        String token = last(next.address()).secret();
+        assertThat(List.of(
+                        APPLICATION.as(ADMIN, () -> choosing.confirm(token)),
+                        APPLICATION.as(ida, () -> choosing.confirm("x")),
+                        APPLICATION.as(ida, () -> choosing.confirm(token))))
+                .containsExactly(false, false, true);
+        assertThat(last("ida@post.example").subject()).contains("address was changed");
+        assertThat(passwords.login(reset)).isEmpty();
+        HelpingWithPasswords.Link link = (HelpingWithPasswords.Link) APPLICATION.as(
+                ADMIN, () -> APPLICATION.the(HelpingWithPasswords.class).helpColleague(ida.accountId()));
+        passwords.choose(link.token(), PASSWORD);
+        assertThat(last(next.address()).subject()).contains("password was replaced");
+        assertThat(APPLICATION.as(ida, choosing::own).recipient()).isEmpty();
+    }
+
+    @Test
+    void eachPersonGetsWhatWasChosenWhenItWasChosen() {
+        SignedIn eva = reader("eva@post.example");
+        String ref = BRAND.codes(BRAND.product("Mailed"), 10);
+        APPLICATION.as(ADMIN, () -> APPLICATION.the(ExportingCodes.class).askForAll(ref, "csv"));
+        assertThat(last("eva@post.example").plain()).contains("Waits for your approval: Export of codes " + ref);
+        tell(eva, "quality.told", "<img src=x>\r\nBcc: x@post.example");
+        assertThat(last("eva@post.example").html()).contains("&lt;img src=x>  Bcc");
+        tell(eva, "security.net", "192.0.2.1");
+        assertThat(last("eva@post.example").subject()).contains("Security");
+        APPLICATION.as(eva, () -> {
+            choosing.choose(Map.of(Mailbox.Topic.ALERTS, Mailbox.Pace.NEVER), Language.ENGLISH);
+            return true;
+        });
+        tell(eva, "quality.told", "unwanted");
+        tell(eva, "job.done", "first");
+        tell(eva, "part.drawn", "second");
+        assertThat(inbox("eva@post.example")).hasSize(4);
+        // as after a crash between the two databases
+        APPLICATION
+                .the(Databases.class)
+                .of(
+                        BRAND.id(),
+                        session -> session.createMutationQuery("update Notification set toMail = 1")
+                                .executeUpdate());
+        APPLICATION.clock().move(Duration.ofDays(1));
+        assertThat(inbox("eva@post.example")).hasSize(5);
+        assertThat(last("eva@post.example").plain()).contains("first", "second").doesNotContain("unwanted");
+    }
+
+    @Test
+    void aServerThatIsDownForADayLosesNothingAndTwoNodesSendNothingTwice() {
+        List<String> people = IntStream.range(0, 10)
+                .mapToObj(i -> "late" + i + "@post.example")
+                .toList();
+        server.down(true);
+        try {
+            people.forEach(address -> mailInvitation(address, Language.ENGLISH));
+            for (int hour = 0; hour < 24; hour++) {
+                sending.round();
+                APPLICATION.clock().move(Duration.ofHours(1));
+            }
+        } finally {
+            server.down(false);
+        }
+        assertThat(APPLICATION.as(ADMIN, choosing::undelivered))
+                .extracting(QueuedMail::address)
+                .containsAll(people);
+        try (ExecutorService nodes = Executors.newFixedThreadPool(2)) {
+            nodes.execute(sending::round);
+            nodes.execute(sending::round);
+        }
+        APPLICATION.clock().move(Duration.ofHours(1));
+        people.forEach(address -> assertThat(inbox(address)).hasSize(1));
+        assertThat(APPLICATION.as(ADMIN, choosing::undelivered)).allMatch(QueuedMail::isBounced);
+    }
+
+    @Test
+    void aBounceIsShownToTheOwnAdministratorsOnly() {
+        mailInvitation("unknown@post.example", Language.ENGLISH);
+        sending.round();
+        assertThat(APPLICATION.as(ADMIN, choosing::undelivered))
+                .anyMatch(mail -> mail.isBounced() && mail.fault().equals("550 no such mailbox"));
+        assertThat(BRAND.as(Role.CLERK, choosing::undelivered)).isEmpty();
+        assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, choosing::undelivered))
+                .isEmpty();
+    }
+
+    @Test
+    void anApplicantGetsThePageAndTheDecision() {
+        JudgingApplications judging = APPLICATION.the(JudgingApplications.class);
+        TestOrganisation operators = TestOrganisation.operator(APPLICATION);
+        String first = apply();
+        operators.as(Role.OPERATOR, () -> judging.decline(first));
+        assertThat(last("jana@post.example").subject()).contains("declined");
+        String second = apply();
+        operators.as(
+                Role.OPERATOR,
+                () -> judging.propose(
+                        second,
+                        new Admission.Grant(
+                                10,
+                                APPLICATION.clock().millis()
+                                        + Duration.ofDays(9).toMillis()),
+                        true));
+        APPLICATION.settle();
+        assertThat(last("jana@post.example").subject()).contains("admitted");
+        assertThat(APPLICATION
+                        .the(FollowingApplication.class)
+                        .open(last("jana@post.example").secret(), ""))
+                .isInstanceOf(FollowingApplication.Invited.class);
+    }
+
+    private String apply() {
+        APPLICATION
+                .the(Applying.class)
+                .apply(
+                        new BrandRequest(
+                                "Ostwind GmbH", "Ostwind", "ostwind.example", "4099002", "Jana", "jana@post", 10),
+                        Recipient.read("jana@post.example", Language.ENGLISH));
+        return APPLICATION
+                .the(FollowingApplication.class)
+                .prove(last("jana@post.example").secret())
+                .orElseThrow()
+                .application()
+                .id();
+    }
+
+    @Test
+    void onlyOneAddressIsTakenAndOtherMachinesNeedTls() {
+        assertThat(List.of(
+                        "",
+                        "a",
+                        "a@b",
+                        "a@b.example, c@b.example",
+                        "a@b.example\r\nBcc: c@b.example",
+                        "a..b@b.example"))
+                .allMatch(typed -> Recipient.read(typed, Language.ENGLISH).isEmpty());
+        assertThat(SmtpTransport.properties(URI.create("smtp://mail.example")))
+                .containsEntry("mail.smtp.starttls.required", "true");
+        assertThat(SmtpTransport.properties(URI.create("smtps://mail.example")))
+                .containsEntry("mail.smtp.ssl.enable", "true");
+    }
+
+    @Test
+    void aDemoWritesFiles(@TempDir Path folder) throws IOException {
+        sending.round();
+        mailInvitation("demo@post.example", Language.ENGLISH);
+        new SendingMail(
+                        APPLICATION.the(Databases.class),
+                        APPLICATION.the(MailQueue.class),
+                        new MailSettings(
+                                "https://id.test.example", "a@demo.invalid", Optional.of(MailTransport.into(folder))),
+                        APPLICATION.the(Sealing.class),
+                        APPLICATION.clock())
+                .round();
+        try (Stream<Path> files = Files.list(folder)) {
+            assertThat(read(Files.readString(files.findFirst().orElseThrow())).plain())
+                    .contains("demo@post.example");
+        }
+    }
+
+    private static void mailInvitation(String address, Language language) {
+        assertThat(APPLICATION.as(
+                        ADMIN,
+                        () -> APPLICATION
+                                .the(Team.class)
+                                .invite(address, address, Set.of(Role.BRAND_ADMIN), Recipient.read(address, language))))
+                .isEqualTo(new Team.Done());
+    }
+
+    private SignedIn reader(String address) {
+        mailInvitation(address, Language.ENGLISH);
+        return join(last(address).secret());
+    }
+
+    private static void tell(SignedIn who, String kind, String argument) {
+        APPLICATION.the(Databases.class).of(BRAND.id(), session -> {
+            APPLICATION
+                    .the(Notifications.class)
+                    .tell(session, who.accountId(), new NewNotification(kind, argument, "/console/home.xhtml"));
+            return true;
+        });
+    }
+
+    private Mail last(String address) {
+        return inbox(address).getLast();
+    }
+
+    private List<Mail> inbox(String address) {
+        APPLICATION.the(MailingNotifications.class).round(BRAND.id());
+        sending.round();
+        return server.to(address).stream().map(MailTest::read).toList();
+    }
+
+    /** Each mail has text and HTML, one link, and nothing that loads. */
+    private static Mail read(String raw) {
+        try {
+            MimeMessage message = new MimeMessage(null, new ByteArrayInputStream(raw.getBytes(StandardCharsets.UTF_8)));
+            MimeMultipart parts = (MimeMultipart) message.getContent();
+            Mail mail =
+                    new Mail(message.getSubject(), (String) parts.getBodyPart(0).getContent(), (String)
+                            parts.getBodyPart(1).getContent());
+            assertThat(mail.subject() + mail.plain())
+                    .containsOnlyOnce("https://id.test.example/console/")
+                    .doesNotContain("letter.", "notice.");
+            assertThat(mail.html()).containsOnlyOnce("<a ").doesNotContain("<img", "url(");
+            return mail;
+        } catch (MessagingException | IOException e) {
+            throw new AssertionError(raw, e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package com.jitrace.app.organisation.mail;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/** A small mail server on this machine (RFC 5321). It knows no mailbox whose name begins with "unknown". */
+public final class SmtpServer implements AutoCloseable {
+    private final ServerSocket socket;
+    private final List<Map.Entry<String, String>> received = new CopyOnWriteArrayList<>();
+    private volatile boolean down;
+
+    public SmtpServer() {
+        try {
+            socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Thread.ofPlatform().daemon().start(this::serve);
+    }
+
+    public URI url() {
+        return URI.create("smtp://127.0.0.1:" + socket.getLocalPort());
+    }
+
+    /** While it is down it hangs up without a word. */
+    public void down(boolean now) {
+        down = now;
+    }
+
+    /** The messages for this address as they came, oldest first. */
+    public List<String> to(String address) {
+        return received.stream()
+                .filter(one -> one.getKey().equals(address))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private void serve() {
+        while (!socket.isClosed()) {
+            try (Socket client = socket.accept()) {
+                if (!down) {
+                    talk(
+                            new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8)),
+                            new PrintStream(client.getOutputStream(), true, StandardCharsets.UTF_8));
+                }
+            } catch (IOException e) {
+                System.out.println("mail server: " + e.getMessage());
+            }
+        }
+    }
+
+    private void talk(BufferedReader in, PrintStream out) throws IOException {
+        out.print("220 test\r\n");
+        String to = "";
+        for (String line = in.readLine(); line != null && !line.equals("QUIT"); line = in.readLine()) {
+            if (line.startsWith("RCPT")) {
+                to = line.replaceAll(".*<|>.*", "");
+            } else if (line.equals("DATA")) {
+                out.print("354 go on\r\n");
+                received.add(Map.entry(
+                        to,
+                        in.lines()
+                                .takeWhile(text -> !text.equals("."))
+                                .map(text -> text.replaceFirst("^\\.", ""))
+                                .collect(Collectors.joining("\r\n"))));
+            }
+            out.print(line.startsWith("RCPT TO:<unknown") ? "550 no such mailbox\r\n" : "250 ok\r\n");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

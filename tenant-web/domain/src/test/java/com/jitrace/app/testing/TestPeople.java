@@ -1,0 +1,48 @@
+package com.jitrace.app.testing;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Caller;
+import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.notification.Notifications;
+import java.util.List;
+import java.util.Set;
+
+/** Colleagues who came in by invitation, and requests from other addresses. */
+public final class TestPeople {
+    public static final String PASSWORD = "seven plain words of a colleague";
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private TestPeople() {}
+
+    public static String invite(SignedIn by, String login, Role role) {
+        return ((Team.Invited)
+                        APPLICATION.as(by, () -> APPLICATION.the(Team.class).invite(login, login, Set.of(role))))
+                .token();
+    }
+
+    public static SignedIn join(String token) {
+        Invitations.Joined joined =
+                (Invitations.Joined) APPLICATION.the(Invitations.class).accept(token, PASSWORD);
+        return APPLICATION.the(Accounts.class).byLogin(joined.login()).orElseThrow();
+    }
+
+    public static SignedIn colleague(SignedIn of, String login, Role role) {
+        return join(invite(of, login, role));
+    }
+
+    public static Accounts.SignIn signInFrom(String address, String login, String password) {
+        try (Caller.Visit visit = new Caller(address).enter()) {
+            return APPLICATION.the(Accounts.class).signIn(login, password);
+        }
+    }
+
+    /** Kind and argument of the person's unseen notifications. */
+    public static List<String> news(SignedIn who) {
+        return APPLICATION.as(who, APPLICATION.the(Notifications.class)::unseen).stream()
+                .map(one -> one.kind() + " " + one.argument())
+                .toList();
+    }
+}

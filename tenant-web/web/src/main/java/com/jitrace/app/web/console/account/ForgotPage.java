@@ -1,0 +1,50 @@
+package com.jitrace.app.web.console.account;
+
+import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.security.AnonymousRateLimits;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** The form that asks for a link for a new password by mail; its answer is the same for every name. */
+@Named
+@RequestScoped
+public class ForgotPage {
+    private String name = "";
+    private boolean asked;
+
+    private final PasswordLinks links;
+    private final AnonymousRateLimits strangers;
+    private final Shell shell;
+
+    @Inject
+    ForgotPage(PasswordLinks links, AnonymousRateLimits strangers, Shell shell) {
+        this.links = links;
+        this.strangers = strangers;
+        this.shell = shell;
+    }
+
+    public @Nullable String send() {
+        long wait = strangers.useLink(shell.address());
+        if (wait > 0) {
+            return shell.refuse(shell.say("apply.wait", wait));
+        }
+        links.sendTo(name.strip());
+        asked = true;
+        return null;
+    }
+
+    public boolean isAsked() {
+        return asked;
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = name == null ? "" : name;
+    }
+}

@@ -1,0 +1,107 @@
+package com.jitrace.app.web.console.account;
+
+import com.jitrace.app.organisation.account.ChoosingMail;
+import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.QueuedMail;
+import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The person's mail address, and what is sent to it. */
+@Named
+@RequestScoped
+public class MailPage {
+    private String address = "";
+    private String password = "";
+    private @Nullable Mailbox box;
+
+    private final ChoosingMail choosing;
+    private final MailQueue queue;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    MailPage(ChoosingMail choosing, MailQueue queue, Here here, Shell shell) {
+        this.choosing = choosing;
+        this.queue = queue;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    /** Whether this installation sends mail. */
+    public boolean isOn() {
+        return queue.isOpen();
+    }
+
+    public Mailbox box() {
+        if (box == null) {
+            box = choosing.own();
+        }
+        return box;
+    }
+
+    public List<Mailbox.Topic> topics() {
+        return List.of(Mailbox.Topic.values());
+    }
+
+    public List<Mailbox.Pace> paces() {
+        return List.of(Mailbox.Pace.values());
+    }
+
+    public List<QueuedMail> undelivered() {
+        return choosing.undelivered();
+    }
+
+    public @Nullable String ask() {
+        Optional<Recipient> to = Recipient.read(address, shell.text().language());
+        if (to.isEmpty()) {
+            return shell.refuseAt("address", shell.say("mail.address-bad"));
+        }
+        Optional<String> refusal = choosing.ask(to.get(), password);
+        return refusal.isPresent() ? shell.refuse(shell.say(refusal.get())) : shell.go("mail", "mail.asked");
+    }
+
+    public @Nullable String confirm(String token) {
+        return choosing.confirm(token)
+                ? shell.go("mail", "mail.confirmed")
+                : shell.refuse(shell.say("password.link-gone"));
+    }
+
+    public String remove() {
+        choosing.remove();
+        return shell.go("mail", "mail.removed");
+    }
+
+    public String choose() {
+        choosing.choose(
+                topics().stream()
+                        .collect(Collectors.toMap(
+                                topic -> topic, topic -> here.choice(topic.name(), box().pace(topic)))),
+                shell.text().language());
+        return shell.go("mail", "mail.saved");
+    }
+
+    public String getAddress() {
+        return address;
+    }
+
+    public void setAddress(@Nullable String address) {
+        this.address = address == null ? "" : address;
+    }
+
+    public String getPassword() {
+        return "";
+    }
+
+    public void setPassword(@Nullable String password) {
+        this.password = password == null ? "" : password;
+    }
+}
