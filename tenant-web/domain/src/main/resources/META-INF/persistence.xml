@@ -11,6 +11,7 @@
     <class>com.jitrace.app.organisation.account.PasswordLink</class>
     <class>com.jitrace.app.organisation.account.KeptSession</class>
     <class>com.jitrace.app.organisation.account.Mailbox</class>
+    <class>com.jitrace.app.organisation.factor.Factor</class>
     <class>com.jitrace.app.organisation.mail.QueuedMail</class>
     <class>com.jitrace.app.governance.Application</class>
     <class>com.jitrace.app.governance.PartnerRequest</class>

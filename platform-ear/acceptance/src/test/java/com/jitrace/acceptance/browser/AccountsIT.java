@@ -98,6 +98,13 @@ class AccountsIT {
         }
     }
 
+    @Test
+    void aPasskeyIsMadeUsedLostAndRecovered() throws Exception {
+        try (PasskeyWalk walk = new PasskeyWalk(site, browser)) {
+            walk.walk();
+        }
+    }
+
     private static Desk invite(Desk admin, String login, String address) {
         admin.open("team").fill("login", login).fill("name", login).fill("mail", address);
         admin.page().locator("#dialog-invite [value=BRAND_USER]").check();

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.BackgroundExecutor;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
+import com.jitrace.app.organisation.factor.PasskeySite;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
@@ -68,6 +69,12 @@ class Provided {
     @Singleton
     ChainGateway gateway() {
         return chain.gateway();
+    }
+
+    @Produces
+    @Singleton
+    static PasskeySite passkeySite(BaseUrl site) {
+        return PasskeySite.of(site.value());
     }
 
     @Produces

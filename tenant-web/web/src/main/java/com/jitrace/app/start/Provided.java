@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.BackgroundExecutor;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.domainvalidation.FileTokens;
 import com.jitrace.app.organisation.domainvalidation.NetworkTokens;
+import com.jitrace.app.organisation.factor.PasskeySite;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
@@ -59,6 +60,12 @@ public class Provided {
     @Singleton
     static Clock clock() {
         return Clock.systemUTC();
+    }
+
+    @Produces
+    @Singleton
+    static PasskeySite passkeySite(BaseUrl site) {
+        return PasskeySite.of(site.value());
     }
 
     @Produces

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -78,6 +79,7 @@ public class FetchingCodeExports {
 
     /** Creates a link to the file of an export. */
     public Linking link(String job) {
+        Caller.requireRecentFactor();
         if (jobs.secret(CodeExport.KIND, job).isEmpty()) {
             return new NoExport();
         }

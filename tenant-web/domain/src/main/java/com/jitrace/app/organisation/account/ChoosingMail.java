@@ -48,6 +48,7 @@ public class ChoosingMail {
 
     /** Sends a link to a new address; returns the key of a text when it is refused. It takes the password, because the address can replace it. */
     public Optional<String> ask(Recipient to, String password) {
+        Caller.requireRecentFactor();
         SignedIn who = user.required();
         String token = Secrets.random(chance);
         return accounts.refusePassword(who, password)

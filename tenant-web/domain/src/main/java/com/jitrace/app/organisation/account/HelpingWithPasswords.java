@@ -89,6 +89,7 @@ public class HelpingWithPasswords {
     }
 
     private Help help(OrganisationId organisation, Function<Session, Optional<Account>> whom) {
+        Caller.requireRecentFactor();
         SignedIn helper = user.required();
         Help help = databases.control(session -> whom.apply(session)
                 .<Help>map(account -> refusal(account.id(), account.roles(), account.disabled(), helper)

@@ -62,6 +62,7 @@ public class ManagingKeys {
 
     /** Returns the secret, which cannot be shown again. Empty when there are too many keys. */
     public Optional<String> create(KeyRequest wish) {
+        Caller.requireRecentFactor();
         SignedIn who = user.required();
         if (own().stream().filter(Key::works).count() >= KEYS_MAX) {
             return Optional.empty();
@@ -73,6 +74,7 @@ public class ManagingKeys {
 
     /** Returns the secret of a successor with the same label, scopes and lifetime. Empty unless this is an own valid key without a successor. */
     public Optional<String> rotate(String id) {
+        Caller.requireRecentFactor();
         SignedIn who = user.required();
         return databases.control(session -> locked(session, ofOwner(session), id)
                 .filter(key -> state(key) == State.VALID)

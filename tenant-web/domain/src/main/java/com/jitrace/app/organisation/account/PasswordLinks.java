@@ -152,6 +152,7 @@ public class PasswordLinks {
                         account.organisationId(),
                         Letter.of(to, "helped", "/console/account.xhtml", account.login())));
         box.clear();
+        Sql.of("DELETE FROM factor WHERE account_id = ?", account.id()).execute(session);
     }
 
     /** The account for a valid link. It is locked, so that of two simultaneous uses only one succeeds. */

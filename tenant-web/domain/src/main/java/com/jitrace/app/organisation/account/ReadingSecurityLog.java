@@ -39,6 +39,7 @@ public class ReadingSecurityLog {
      * @param kind name of a kind; "" for all
      */
     public List<SecurityEvent> find(String words, String kind, long before, int rows) {
+        log.writeRefusals();
         return databases.of(user.required().organisation(), session -> {
             String part = Sql.containing(words);
             Sql wanted = Sql.of("id < ?", before)

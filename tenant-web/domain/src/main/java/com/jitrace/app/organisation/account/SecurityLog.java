@@ -7,6 +7,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.hibernate.Session;
 
 /** Writes the security log of each organisation into its own database; the hash of each entry covers the one before it. */
@@ -18,16 +23,21 @@ public class SecurityLog {
     /** Stands for the account when the installation itself did something. */
     static final String INSTALLATION = "0".repeat(32);
 
+    private static final Logger LOG = Logger.getLogger(SecurityLog.class.getName());
+    private static final int WAITING_REFUSALS_MAX = 10_000;
+
+    private final LinkedBlockingQueue<Runnable> refusals = new LinkedBlockingQueue<>(WAITING_REFUSALS_MAX);
+
     private final Databases databases;
     private final Clock clock;
-    private final BackgroundExecutor background;
+
     private final Event<Written> observers;
 
     @Inject
-    SecurityLog(Databases databases, Clock clock, BackgroundExecutor background, Event<Written> observers) {
+    SecurityLog(Databases databases, Clock clock, Event<Written> observers) {
         this.databases = databases;
         this.clock = clock;
-        this.background = background;
+
         this.observers = observers;
     }
 
@@ -51,10 +61,26 @@ public class SecurityLog {
         write(concerned, entry(kind, INSTALLATION, "JiTrace", subject));
     }
 
-    /** Works beside the answer, so that its time does not tell whether a sign-in name exists. */
+    /** Only notes it: even work on another thread slows the answer enough to tell that the name exists. */
     void recordRefusalLater(Account account) {
         SecurityEvent entry = entry(SecurityEvent.Kind.SIGN_IN_REFUSED, account.id(), account.displayName(), "");
-        background.execute(() -> write(new OrganisationId(account.organisationId()), entry));
+        Runnable writing = () -> write(new OrganisationId(account.organisationId()), entry);
+        if (!refusals.offer(writing)) {
+            writing.run();
+        }
+    }
+
+    /** Writes the refused sign-ins that were noted; called every few seconds, and before the log is searched. */
+    public synchronized void writeRefusals() {
+        List<Runnable> noted = new ArrayList<>();
+        refusals.drainTo(noted);
+        for (Runnable writing : noted) {
+            try {
+                writing.run();
+            } catch (RuntimeException e) {
+                LOG.log(Level.WARNING, "a refused sign-in could not be written into its security log", e);
+            }
+        }
     }
 
     private static SecurityEvent entry(SecurityEvent.Kind kind, String accountId, String who, String subject) {

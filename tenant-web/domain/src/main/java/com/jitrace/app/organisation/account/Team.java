@@ -108,6 +108,7 @@ public class Team {
     /** @param to where the link is sent; without it, the link is returned */
     public Change invite(String login, String name, Set<Role> roles, Optional<Recipient> to) {
         SignedIn admin = leader();
+        Caller.requireRecentFactor();
         if (!Invitee.isLogin(login)) {
             return new NotDone("team.login-bad");
         }
@@ -173,6 +174,7 @@ public class Team {
 
     private Change change(String id, SecurityEvent.Kind kind, String to, Check check, Consumer<Account> act) {
         SignedIn admin = leader();
+        Caller.requireRecentFactor();
         StringBuilder login = new StringBuilder();
         Optional<String> refused = databases.control(session -> {
             login.setLength(0);

@@ -19,6 +19,11 @@ public interface Decidable {
     /** The roles that can decide; one of them is enough. */
     Set<Role> deciders();
 
+    /** Whether asking and approving need a recent second factor from people who have one. */
+    default boolean needsRecentFactor() {
+        return true;
+    }
+
     /**
      * Executes the request in the deciding user's transaction on the organisation's database. Only this database can be read, so the request must
      * contain everything else, for example the brand's party. Return {@link Hindered} before anything is written.

@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
@@ -84,6 +85,9 @@ public class TwoPersons {
     /** Stores a request of the signed-in user, in the caller's transaction on the organisation's database. */
     public ApprovalRequest ask(Session session, Question question) {
         Decidable handler = handler(question.kind());
+        if (handler.needsRecentFactor()) {
+            Caller.requireRecentFactor();
+        }
         ApprovalRequest request =
                 new ApprovalRequest(OrganisationId.random(chance).value(), user.required(), question, clock.millis());
         session.persist(request);
@@ -126,6 +130,9 @@ public class TwoPersons {
             request.decided(who, ApprovalRequest.State.DECLINED, "", clock.millis());
             tell(session, request, "approval.declined");
             return new Decided(request);
+        }
+        if (handler.needsRecentFactor()) {
+            Caller.requireRecentFactor();
         }
         Decidable.Execution execution = handler.execute(session, who, request);
         if (execution instanceof Decidable.Hindered hindered) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.WrongTries;
 import com.jitrace.app.organisation.mail.SendingMail;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -9,7 +10,7 @@ import java.time.Duration;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Sends mail, and forgets old letters and wrong tries, on one thread until it is interrupted. */
+/** Sends mail, logs refused sign-ins, and forgets old letters and wrong tries, on one thread until it is interrupted. */
 @ApplicationScoped
 public class MailLoop implements Runnable {
     private static final Logger LOG = Logger.getLogger(MailLoop.class.getName());
@@ -21,9 +22,16 @@ public class MailLoop implements Runnable {
     private final MailingNotifications notifications;
     private final SendingMail sending;
     private final WrongTries tries;
+    private final SecurityLog log;
 
     @Inject
-    MailLoop(Organisations organisations, MailingNotifications notifications, SendingMail sending, WrongTries tries) {
+    MailLoop(
+            Organisations organisations,
+            MailingNotifications notifications,
+            SendingMail sending,
+            WrongTries tries,
+            SecurityLog log) {
+        this.log = log;
         this.organisations = organisations;
         this.notifications = notifications;
         this.sending = sending;
@@ -45,6 +53,7 @@ public class MailLoop implements Runnable {
                 attempt(sending::forgetOld);
                 attempt(tries::forgetOld);
             }
+            log.writeRefusals();
             attempt(sending::round);
         }
     }

@@ -12,13 +12,16 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.hibernate.Session;
 
-/** Notifies people of entries in the security log that may mean an intruder: a new administrator, a sign-in from a new net, many exports. */
+/** Notifies people of entries in the security log that may mean an intruder: a new administrator, a sign-in from a new net, many exports, changed factors. */
 @ApplicationScoped
 class NoticingTheUnusual {
     private static final int HOURLY_EXPORTS = 20;
     private static final int SIGN_INS_COMPARED_MAX = 200;
+    private static final Set<SecurityEvent.Kind> OF_FACTORS =
+            Set.of(SecurityEvent.Kind.FACTOR_ADDED, SecurityEvent.Kind.FACTOR_REMOVED, SecurityEvent.Kind.RECOVERED);
 
     private final Databases databases;
     private final Accounts accounts;
@@ -39,6 +42,11 @@ class NoticingTheUnusual {
         } else if (entry.kind() == SecurityEvent.Kind.EXPORT
                 && databases.of(organisation, session -> exportsInAnHour(session, entry)) == HOURLY_EXPORTS) {
             tellAdministrators(written, "security.exports", entry.who());
+        } else if (OF_FACTORS.contains(entry.kind())) {
+            tell(
+                    organisation,
+                    List.of(entry.accountId()),
+                    new NewNotification("security.factor", entry.address(), "/console/factors.xhtml"));
         } else if (entry.kind() == SecurityEvent.Kind.SIGN_IN
                 && databases.of(organisation, session -> isFromNewNet(session, entry))) {
             tell(

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -144,6 +145,7 @@ public class DrawingCodes {
 
     /** The list of a batch that the signed-in supplier drew. Each download is recorded on both sides, and their number is limited. */
     public Fetch fetch(String ref) {
+        Caller.requireRecentFactor();
         SignedIn who = user.required();
         for (Party party : organisations.parties(who.organisation())) {
             if (!party.tenant().equals(party.organisation())) {

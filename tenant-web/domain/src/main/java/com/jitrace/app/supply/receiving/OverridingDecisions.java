@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -129,6 +130,12 @@ public class OverridingDecisions implements Decidable {
     @Override
     public String kind() {
         return KIND;
+    }
+
+    /** It concerns one part, and the line waits. */
+    @Override
+    public boolean needsRecentFactor() {
+        return false;
     }
 
     @Override

@@ -68,6 +68,10 @@ class SecurityLogTest {
                 .forEach(address -> signInFrom(address, "travels@log", PASSWORD));
         assertThat(news(clerk)).containsExactly("security.net 203.0.113.5");
         assertThat(find("203.0.113", "")).extracting(SecurityEvent::who).containsExactly("travels@log");
+        signInFrom("192.0.2.3", "travels@log", "a guess");
+        assertThat(find("travels", "SIGN_IN_REFUSED"))
+                .extracting(SecurityEvent::address)
+                .containsExactly("192.0.2.3");
         assertThat(find("%酒", "酒")).isEmpty();
     }
 

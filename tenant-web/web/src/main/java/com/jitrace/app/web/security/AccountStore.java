@@ -29,6 +29,9 @@ public class AccountStore implements IdentityStore {
 
     @Override
     public CredentialValidationResult validate(Credential credential) {
+        if (credential instanceof ProvenPerson proven) {
+            return valid(proven.who(), Set.of(Scope.ALL));
+        }
         if (credential instanceof UsernamePasswordCredential typed) {
             return signIn(typed);
         }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
+import com.jitrace.app.organisation.factor.Assurances;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.security.enterprise.AuthenticationStatus;
@@ -24,9 +25,11 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
     private static final String BEARER = "Bearer ";
     private final IdentityStoreHandler stores;
     private final Sessions sessions;
+    private final Assurances assurances;
 
     @Inject
-    CallerAuthentication(IdentityStoreHandler stores, Sessions sessions) {
+    CallerAuthentication(IdentityStoreHandler stores, Sessions sessions, Assurances assurances) {
+        this.assurances = assurances;
         this.stores = stores;
         this.sessions = sessions;
     }
@@ -63,6 +66,10 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
             return caller.map(c -> admit(c, context)).orElseGet(context::doNothing);
         }
         return sessions.resume(request)
+                .filter(who -> {
+                    String session = Sessions.name(request);
+                    return new SessionTrust(session, assurances.of(session)).admits(request);
+                })
                 .map(who -> admit(new SignedInPrincipal(who), context))
                 .orElseGet(context::doNothing);
     }

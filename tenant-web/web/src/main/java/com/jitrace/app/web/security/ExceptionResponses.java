@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.Busy;
+import com.jitrace.app.organisation.account.FactorDue;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.tenancy.LostRace;
 import com.jitrace.app.sync.chainstatus.ChainUnavailable;
@@ -52,6 +53,13 @@ final class ExceptionResponses {
             }
             if (cause instanceof ChainUnavailable still) {
                 return standsStill(still);
+            }
+            if (cause instanceof FactorDue) {
+                return Refusal.of(new Problem(
+                        403,
+                        "SECOND_FACTOR",
+                        "Confirm that it is you",
+                        "Nothing was done. Show your second factor at /console/confirm.xhtml, then repeat the step."));
             }
             if (cause instanceof Busy) {
                 return busy();

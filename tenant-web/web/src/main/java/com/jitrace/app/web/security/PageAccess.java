@@ -78,6 +78,8 @@ public final class PageAccess {
             Map.entry("/console/team.xhtml", TEAM),
             Map.entry("/console/account.xhtml", EVERYONE),
             Map.entry("/console/mail.xhtml", EVERYONE),
+            Map.entry("/console/factors.xhtml", EVERYONE),
+            Map.entry("/console/confirm.xhtml", EVERYONE),
             Map.entry("/console/security.xhtml", LOG),
             Map.entry("/console/network.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/platform.xhtml", Set.of(Role.OPERATOR)));

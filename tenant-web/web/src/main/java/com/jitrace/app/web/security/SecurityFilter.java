@@ -114,7 +114,9 @@ public class SecurityFilter implements Filter {
         }
         HttpServletRequest limited = new LimitedRequest(request, BodyRule.limit(asked.path(), asked.contentType()));
         try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null);
-                Caller.Visit visit = new Caller(ClientAddress.of(request)).enter()) {
+                Caller.Visit visit = SessionTrust.of(request)
+                        .caller(ClientAddress.of(request))
+                        .enter()) {
             chain.doFilter(new BoundRequest(limited, response, sessions), response);
         } catch (IOException | ServletException | RuntimeException broken) {
             Answering.answer(
@@ -185,10 +187,10 @@ public class SecurityFilter implements Filter {
             response.setContentType("text/xml;charset=UTF-8");
             response.getWriter()
                     .write("<?xml version=\"1.0\" encoding=\"UTF-8\"?><partial-response><redirect url=\""
-                            + "/console/signin.xhtml\"/></partial-response>");
+                            + SessionTrust.of(request).door() + "\"/></partial-response>");
         } else if (asked.method().equals("GET") || asked.method().equals("POST")) {
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
-            response.setHeader("Location", "/console/signin.xhtml");
+            response.setHeader("Location", SessionTrust.of(request).door());
         } else {
             Answering.answer(request, response, ExceptionResponses.notAllowed(false));
         }

@@ -95,6 +95,11 @@ final class Sessions {
         session.setAttribute(SEEN_AT, session.getLastAccessedTime());
     }
 
+    /** The name in the database of the session that this request has. */
+    static String name(HttpServletRequest request) {
+        return named(request.getSession(false)).orElseThrow();
+    }
+
     /** The name of a session in the database. */
     private static Optional<String> named(HttpSession session) {
         return session.getAttribute(SECRET_HASH) instanceof byte[] hash

@@ -20,7 +20,18 @@ import org.jspecify.annotations.Nullable;
 public class Navigation {
     /** Pages about one thing, with the list to which they belong. */
     private static final Map<String, String> BELOW = Map.of(
-            "product", "products", "item", "goods", "import", "goods", "qualitynotice", "quality", "mail", "account");
+            "product",
+            "products",
+            "item",
+            "goods",
+            "import",
+            "goods",
+            "qualitynotice",
+            "quality",
+            "mail",
+            "account",
+            "factors",
+            "account");
 
     /** @param pages all that it leads to, separated by blanks */
     public record MenuLink(String page, String label, String icon, String pages, boolean current) {}

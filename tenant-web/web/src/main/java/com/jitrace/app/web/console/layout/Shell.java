@@ -186,10 +186,20 @@ public class Shell {
         return "/console/signin.xhtml?faces-redirect=true";
     }
 
+    /** Goes to the page that the signed-in person sees first. */
+    public String start() {
+        return Menu.start(user.required()) + "?faces-redirect=true";
+    }
+
+    @Nullable
+    String signInWithPasskey(String answer) {
+        return desk.withPasskey(request(), response(), answer) ? start() : refuse(say("factors.passkey-refused"));
+    }
+
     Optional<String> signIn(String name, String password) {
         SigningIn.Outcome outcome = desk.signIn(request(), response(), name, password);
         if (outcome instanceof SigningIn.Welcome) {
-            return Optional.of(Menu.start(user.required()) + "?faces-redirect=true");
+            return Optional.of(start());
         }
         refuse(outcome instanceof SigningIn.Wait wait ? say("signin.wait", wait.seconds()) : say("signin.wrong"));
         return Optional.empty();

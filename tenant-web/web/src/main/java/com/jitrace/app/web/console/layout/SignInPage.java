@@ -22,6 +22,10 @@ public class SignInPage {
         return shell.signIn(name.trim(), password).orElse(null);
     }
 
+    public @Nullable String passkey() {
+        return shell.signInWithPasskey(shell.parameter("answer"));
+    }
+
     public String getName() {
         return name;
     }

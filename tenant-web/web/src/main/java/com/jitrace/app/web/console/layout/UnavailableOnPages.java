@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.limit.Busy;
+import com.jitrace.app.organisation.account.FactorDue;
 import com.jitrace.app.sync.chainstatus.ChainUnavailable;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.faces.application.FacesMessage;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps a page as it is and shows a message when the server could not do what the user asked for: the network certifies no blocks, or too many
+ * Keeps a page as it is and shows a message when the server could not do what the user asked for: the network certifies no blocks, a second factor is due, or too many
  * requests came at the same time. Registered in faces-config.xml.
  */
 public class UnavailableOnPages extends ExceptionHandlerFactory {
@@ -41,7 +42,14 @@ public class UnavailableOnPages extends ExceptionHandlerFactory {
     private static Optional<String> sentence(Throwable thrown) {
         return in(thrown, ChainUnavailable.class)
                 .map(still -> shell().say("standstill.refused", shell().sentence(still.why())))
-                .or(() -> in(thrown, Busy.class).map(busy -> shell().say("server.busy")));
+                .or(() -> in(thrown, Busy.class).map(busy -> shell().say("server.busy")))
+                .or(() -> in(thrown, FactorDue.class).map(due -> askForFactor()));
+    }
+
+    /** The message gets a link that opens another tab, so the form keeps what was typed. */
+    private static String askForFactor() {
+        FacesContext.getCurrentInstance().getExternalContext().getRequestMap().put("factorDue", true);
+        return shell().say("factors.due");
     }
 
     private static Shell shell() {

@@ -1,0 +1,91 @@
+package com.jitrace.app.organisation.factor;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+
+/** Says how far a session is trusted after its sign-in. */
+@ApplicationScoped
+public class Assurances {
+    public enum Level {
+        /** It was ended, perhaps on another web node. */
+        ENDED,
+        /** The person has a second factor and has not shown it; the session can do nothing else. */
+        MUST_SHOW,
+        /** The organisation requires one and the person has none; the session can only add one. */
+        MUST_ADD,
+        /** It was shown, but too long ago for sensitive steps. */
+        STALE,
+        FULL
+    }
+
+    static final Duration RECENT = Duration.ofMinutes(10);
+    private static final Duration KNOWN_FOR = Duration.ofSeconds(2);
+    private static final int KNOWN_MAX = 10_000;
+
+    private final Cache<String, Level> known = Caffeine.newBuilder()
+            .expireAfterWrite(KNOWN_FOR)
+            .maximumSize(KNOWN_MAX)
+            .build();
+
+    private final Databases databases;
+    private final Clock clock;
+
+    @Inject
+    Assurances(Databases databases, Clock clock) {
+        this.databases = databases;
+        this.clock = clock;
+    }
+
+    /** At most two seconds old. */
+    public Level of(String sessionHash) {
+        return known.get(sessionHash, this::read);
+    }
+
+    Level read(String sessionHash) {
+        return databases
+                .control(session -> Sql.of("""
+                SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id), o.requires_factor, s.confirmed_at
+                FROM kept_session s JOIN account a ON a.id = s.account_id JOIN organisation o ON o.id = a.organisation_id
+                WHERE s.secret_hash = ?""", sessionHash)
+                        .list(session, row -> level(row.getBoolean(1), row.getBoolean(2), row.getLong(3))))
+                .stream()
+                .findFirst()
+                .orElse(Level.ENDED);
+    }
+
+    private Level level(boolean hasFactor, boolean required, long confirmedAt) {
+        if (!hasFactor) {
+            return required ? Level.MUST_ADD : Level.FULL;
+        }
+        if (confirmedAt == 0) {
+            return Level.MUST_SHOW;
+        }
+        return clock.millis() - confirmedAt > RECENT.toMillis() ? Level.STALE : Level.FULL;
+    }
+
+    /** Whether the password or a second factor was given lately in this session. */
+    boolean isRecent(String sessionHash) {
+        return databases.control(session -> Sql.of(
+                                "SELECT COUNT(*) FROM kept_session WHERE secret_hash = ? AND GREATEST(signed_in_at, confirmed_at) >= ?",
+                                sessionHash,
+                                clock.millis() - RECENT.toMillis())
+                        .number(session)
+                > 0);
+    }
+
+    /** A second factor was shown in this session just now. */
+    public void confirm(String sessionHash) {
+        databases.control(session -> {
+            Sql.of("UPDATE kept_session SET confirmed_at = ? WHERE secret_hash = ?", clock.millis(), sessionHash)
+                    .execute(session);
+            return true;
+        });
+        known.invalidate(sessionHash);
+    }
+}

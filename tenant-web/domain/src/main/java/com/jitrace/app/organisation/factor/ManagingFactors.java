@@ -1,0 +1,162 @@
+package com.jitrace.app.organisation.factor;
+
+import com.jitrace.app.organisation.account.Caller;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.FactorDue;
+import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/** Lets each signed-in person add and remove second factors. Each change needs a recent factor, the first one a recent sign-in. */
+@ApplicationScoped
+public class ManagingFactors {
+    public sealed interface Change permits Changed, NotChanged {}
+
+    /** @param recoveryCodes new ones, which cannot be shown again; empty when the old ones stay */
+    public record Changed(List<String> recoveryCodes) implements Change {}
+
+    /** @param code key of the text that says what to do */
+    public record NotChanged(String code) implements Change {}
+
+    private static final int DEVICES_MAX = 10;
+
+    @Inject
+    private Sealing sealing;
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    private RandomGenerator chance;
+
+    private final Databases databases;
+    private final Passkeys passkeys;
+    private final Assurances assurances;
+    private final SecurityLog log;
+    private final CurrentUser user;
+
+    @Inject
+    ManagingFactors(Databases databases, Passkeys passkeys, Assurances assurances, SecurityLog log, CurrentUser user) {
+        this.databases = databases;
+        this.passkeys = passkeys;
+        this.assurances = assurances;
+        this.log = log;
+        this.user = user;
+    }
+
+    public List<Factor> own() {
+        return databases.control(session -> Factor.of(session, user.required().accountId()));
+    }
+
+    /** Passkeys and apps. */
+    public static List<Factor> devices(List<Factor> all) {
+        return all.stream().filter(one -> one.kind() != Factor.Kind.RECOVERY).toList();
+    }
+
+    /** The secret to show for an app: the one shown before, so that a wrong code needs no new scan, or a new one. */
+    public String appSecret(String shownBefore) {
+        return AppCodes.isSecret(shownBefore) ? shownBefore : AppCodes.newSecret(chance);
+    }
+
+    public Change addPasskey(String label, String answer) {
+        return passkeys.made(answer, user.required().accountId(), label.strip())
+                .map(this::add)
+                .orElseGet(() -> new NotChanged("factors.passkey-refused"));
+    }
+
+    /** @param code shows that the app has the secret */
+    public Change addApp(String label, String secret, String code) {
+        String own = user.required().accountId();
+        Optional<Long> step = AppCodes.isSecret(secret)
+                ? AppCodes.step(secret, RecoveryCodes.tidy(code), clock.millis())
+                : Optional.empty();
+        if (step.isEmpty()) {
+            return new NotChanged("factors.code-wrong");
+        }
+        Factor app = new Factor(
+                Secrets.sha256(own + " app " + secret),
+                own,
+                Factor.Kind.APP,
+                label.strip(),
+                sealing.seal(ShowingFactors.SEALED_AS, own, secret));
+        app.use(step.get(), clock.millis());
+        return add(app);
+    }
+
+    private Change add(Factor factor) {
+        if (factor.label().isEmpty() || factor.label().length() > Factor.LABEL_CHARACTERS_MAX) {
+            return new NotChanged("factors.label-bad");
+        }
+        return change((session, all) -> {
+            if (session.find(Factor.class, factor.id()) != null) {
+                return new NotChanged("factors.known");
+            }
+            if (devices(all).size() >= DEVICES_MAX) {
+                return new NotChanged("factors.too-many");
+            }
+            session.persist(factor);
+            databases.afterCommit(() -> assurances.confirm(Caller.current().session()));
+            return changed(
+                    SecurityEvent.Kind.FACTOR_ADDED,
+                    factor.label(),
+                    all.isEmpty() ? RecoveryCodes.renew(session, factor.accountId(), chance) : List.of());
+        });
+    }
+
+    /** The recovery codes end with the last passkey or app. */
+    public Change remove(String id) {
+        return change((session, all) -> {
+            Optional<Factor> found =
+                    devices(all).stream().filter(one -> one.id().equals(id)).findFirst();
+            boolean last = devices(all).size() == 1;
+            if (found.isEmpty()) {
+                return new NotChanged("factors.unknown");
+            }
+            if (last && RequiringFactors.isRequired(session, user.required())) {
+                return new NotChanged("factors.last");
+            }
+            (last ? all : List.of(found.get())).forEach(session::remove);
+            return changed(SecurityEvent.Kind.FACTOR_REMOVED, found.get().label(), List.of());
+        });
+    }
+
+    public Change renewRecoveryCodes() {
+        return change((session, all) -> all.isEmpty()
+                ? new NotChanged("factors.own-first")
+                : changed(
+                        SecurityEvent.Kind.RECOVERY_CODES,
+                        "",
+                        RecoveryCodes.renew(session, user.required().accountId(), chance)));
+    }
+
+    /** Whether the person must sign in again before a first factor is taken. */
+    public boolean isSignInTooOld() {
+        return own().isEmpty() && !assurances.isRecent(Caller.current().session());
+    }
+
+    private Change change(BiFunction<Session, List<Factor>, Change> work) {
+        Assurances.Level level = assurances.read(Caller.current().session());
+        if (level != Assurances.Level.FULL && level != Assurances.Level.MUST_ADD) {
+            throw new FactorDue();
+        }
+        return isSignInTooOld()
+                ? new NotChanged("factors.sign-in-again")
+                : databases.control(session ->
+                        work.apply(session, Factor.of(session, user.required().accountId())));
+    }
+
+    private Change changed(SecurityEvent.Kind kind, String subject, List<String> codes) {
+        databases.afterCommit(() -> log.record(user.required(), kind, subject));
+        return new Changed(codes);
+    }
+}

@@ -1,0 +1,46 @@
+package com.jitrace.app.organisation.factor;
+
+import com.jitrace.app.organisation.account.Secrets;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Codes for the day when the other factors are lost. Each has 80 random bits, so a fast hash keeps it safe. */
+final class RecoveryCodes {
+    private static final int COUNT = 10;
+    private static final int LENGTH = 16;
+    private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+
+    private RecoveryCodes() {}
+
+    /** Replaces the account's codes and returns the new ones. */
+    static List<String> renew(Session session, String accountId, RandomGenerator chance) {
+        Factor.of(session, accountId).stream()
+                .filter(one -> one.kind() == Factor.Kind.RECOVERY)
+                .forEach(session::remove);
+        List<String> codes = Stream.generate(() -> chance.ints(LENGTH, 0, SIGNS.length())
+                        .mapToObj(at -> SIGNS.substring(at, at + 1))
+                        .collect(Collectors.joining())
+                        .replaceAll("(.{4})(?=.)", "$1-"))
+                .limit(COUNT)
+                .toList();
+        codes.forEach(
+                code -> session.persist(new Factor(id(accountId, code), accountId, Factor.Kind.RECOVERY, "", "")));
+        return codes;
+    }
+
+    static String id(String accountId, String code) {
+        return Secrets.sha256(accountId + " " + tidy(code));
+    }
+
+    /** A typed code without blanks and hyphens, also from a keyboard with wide digits. */
+    static String tidy(String typed) {
+        return Normalizer.normalize(typed, Normalizer.Form.NFKC)
+                .replaceAll("[\\s-]", "")
+                .toUpperCase(Locale.ROOT);
+    }
+}
