@@ -7,8 +7,12 @@ import com.jitrace.app.organisation.account.BackgroundExecutor;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
+import com.jitrace.app.organisation.factor.PasskeySite;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
+import com.jitrace.app.organisation.mail.MailSettings;
+import com.jitrace.app.organisation.mail.SmtpServer;
+import com.jitrace.app.organisation.mail.SmtpTransport;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -69,6 +73,12 @@ class Provided {
 
     @Produces
     @Singleton
+    static PasskeySite passkeySite(BaseUrl site) {
+        return PasskeySite.of(site.value());
+    }
+
+    @Produces
+    @Singleton
     static RandomGenerator chance() {
         return new SecureRandom();
     }
@@ -106,6 +116,19 @@ class Provided {
     @Singleton
     static BaseUrl baseUrl() {
         return new BaseUrl("https://id.test.example");
+    }
+
+    @Produces
+    @Singleton
+    static SmtpServer mailServer() {
+        return new SmtpServer();
+    }
+
+    @Produces
+    @Singleton
+    static MailSettings mailSettings(BaseUrl site, SmtpServer server) {
+        return new MailSettings(
+                site.value(), "trace@test.example", Optional.of(new SmtpTransport(server.url(), "", "")));
     }
 
     @Produces

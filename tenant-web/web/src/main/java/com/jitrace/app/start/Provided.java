@@ -7,8 +7,11 @@ import com.jitrace.app.organisation.account.BackgroundExecutor;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.domainvalidation.FileTokens;
 import com.jitrace.app.organisation.domainvalidation.NetworkTokens;
+import com.jitrace.app.organisation.factor.PasskeySite;
 import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
+import com.jitrace.app.organisation.mail.MailSettings;
+import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -28,6 +31,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -60,6 +64,12 @@ public class Provided {
 
     @Produces
     @Singleton
+    static PasskeySite passkeySite(BaseUrl site) {
+        return PasskeySite.of(site.value());
+    }
+
+    @Produces
+    @Singleton
     static RandomGenerator chance() {
         return new SecureRandom();
     }
@@ -85,6 +95,15 @@ public class Provided {
     @Singleton
     BaseUrl baseUrl() {
         return new BaseUrl(settings.baseUrl());
+    }
+
+    @Produces
+    @Singleton
+    MailSettings mailSettings() {
+        Optional<MailTransport> files =
+                settings.demo() ? Optional.of(MailTransport.into(settings.home().resolve("mail"))) : Optional.empty();
+        return new MailSettings(
+                settings.baseUrl(), settings.mailFrom(), settings.mailServer().or(() -> files));
     }
 
     @Produces
