@@ -23,7 +23,9 @@ async function submit(scan) {
     await set(scan, {state: 'sent', submissions});
   } catch (trouble) {
     if (!(trouble.status < 500) || PASSING.includes(trouble.status)) throw trouble;
-    await set(scan, {state: 'refused', detail: trouble.detail});
+    // a sale that waited for days, or a wrong clock: it goes again, without its time
+    await set(scan, trouble.fault === 'capture.time-window' && !scan.untimed
+      ? {id: crypto.randomUUID(), body: {...scan.body, at: undefined}, untimed: true} : {state: 'refused', detail: trouble.detail});
   }
 }
 

@@ -22,7 +22,7 @@ export async function ask(path, body, {headers = {}, credentials = 'omit'} = {})
   if (answer.headers.has(WORK) && !headers[WORK]) return ask(path, body, {headers: {...headers, [WORK]: await solve(answer.headers.get(WORK))}, credentials});
   const content = await (answer.headers.get('Content-Type')?.includes('json') ? answer.json() : answer.blob()), {status} = answer;
   if (answer.ok) return content;
-  throw new Refusal(status >= 500 ? 'UNAVAILABLE' : status === 429 ? 'TOO_MANY' : content.code, {status, detail: content.detail});
+  throw new Refusal(status >= 500 ? 'UNAVAILABLE' : status === 429 ? 'TOO_MANY' : content.code, {status, detail: content.detail, fault: content.errors?.[0]?.code});
 }
 
 export const about = (code, what, body) => ask(`items/00000000000000/${encodeURIComponent(code)}/${what}?lang=${language}`, body);

@@ -23,6 +23,7 @@ const signIn = () => h('a.btn', {href: '/console/signin.xhtml', target: '_blank'
 
 const row = scan => h('li.job', {'data-state': scan.state}, chip(COLOURS[scan.state], say('work.' + scan.state)),
   h('b', `${say('work.' + scan.act)} · ${scan.code.split('/').pop()}`), h('small', say('work.at', minute(scan.at))), scan.detail && h('p', {lang: 'en'}, scan.detail),
+  scan.untimed && aside('work.untimed'),
   ['scanned', 'refused'].includes(scan.state) && button('remove', () => changeScans(all => all.filter(one => one.id !== scan.id)).then(refresh), '.plain'));
 
 /** A list that follows the outbox. */
@@ -50,7 +51,7 @@ async function scanning(screen, act, {account, receivers}, {region, city, name})
     await refresh();
   }
   async function record(data) {
-    const body = scan => ({codes: [scan.code], region, city, to: data.get('to') ?? undefined});
+    const body = scan => ({codes: [scan.code], region, city, to: data.get('to') ?? undefined, at: act === 'sales' ? scan.at : undefined});
     await changeScans(all => all.map(scan => open(scan) ? {...scan, state: 'kept', body: body(scan)} : scan));
     screen.go('#work');
   }

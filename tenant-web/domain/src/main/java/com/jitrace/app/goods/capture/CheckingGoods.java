@@ -70,7 +70,15 @@ class CheckingGoods {
     /** The obstacles for a step with these goods; the authorisation is not checked. */
     List<Hindrance> hindrances(OrganisationId self, Step step) {
         List<Hindrance> found = certain(self, session -> look(session, step));
-        return found.isEmpty() && step.act().equals(SELL) ? unsaleable(self, step) : found;
+        return found.isEmpty() ? beyondTheState(self, step) : found;
+    }
+
+    private List<Hindrance> beyondTheState(OrganisationId self, Step step) {
+        return switch (step.act()) {
+            case SELL -> unsaleable(self, step);
+            case "return" -> databases.of(self, session -> OwnedPieces.among(session, step.shares()));
+            default -> List.of();
+        };
     }
 
     private List<Hindrance> unsaleable(OrganisationId self, Step step) {
@@ -104,9 +112,8 @@ class CheckingGoods {
             hindrances(self, step).stream()
                     .filter(one -> one.why() == Obstacle.COMES_PACKED)
                     .forEach(all::add);
-        } else if (act.equals(SELL)) {
-            all.addAll(unsaleable(self, step));
         }
+        all.addAll(beyondTheState(self, step));
         return all;
     }
 

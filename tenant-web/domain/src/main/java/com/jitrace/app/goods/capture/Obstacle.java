@@ -8,6 +8,8 @@ public enum Obstacle {
     RELEASED,
     SOLD,
     NOT_SOLD,
+    /** A buyer has registered them. */
+    OWNED,
     CANCELLED,
     DESTROYED,
     BUILT_IN,

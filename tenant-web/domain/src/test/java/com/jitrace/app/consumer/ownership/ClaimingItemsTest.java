@@ -50,6 +50,17 @@ class ClaimingItemsTest {
                 .isInstanceOf(Recorded.NotRecorded.class);
     }
 
+    @Test
+    void aShopIsToldAtOnceThatAnOwnedItemCannotBeTakenBack() {
+        done(buyer.claim());
+        assertThat(BAGS.asBrand(() -> APPLICATION.the(MovingItems.class).takeBack(only(buyer), Optional.empty())))
+                .isInstanceOfSatisfying(
+                        Recorded.NotRecorded.class,
+                        not -> assertThat(not.troubles())
+                                .extracting(Recorded.Trouble::code)
+                                .containsExactly("capture.owned"));
+    }
+
     private static Selection only(TestOwner person) {
         return new Selection.Codes(List.of(person.code()));
     }
