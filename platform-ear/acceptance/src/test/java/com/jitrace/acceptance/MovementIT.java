@@ -86,6 +86,11 @@ class MovementIT {
         distributor.postFinal(
                 "/api/v1/sales",
                 "{\"codes\":[\"" + codes.get(77)[2] + "\"],\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
+        // the sale is final for the distributor; the journey comes from the brand's read model
+        long deadline = System.currentTimeMillis() + FINAL_MILLIS_MAX;
+        while (!acts(codes.get(77)).contains("sell") && System.currentTimeMillis() < deadline) {
+            Thread.sleep(200);
+        }
         assertThat(acts(codes.get(77))).isEqualTo(List.of("release", "pack", "ship", "receive", "sell"));
         assertThat(acts(codes.get(78))).isEqualTo(List.of("release", "pack", "ship", "receive"));
         assertThat(((JsonObject) distributor.get("/api/v1/units/" + unit)).getInt("items"))

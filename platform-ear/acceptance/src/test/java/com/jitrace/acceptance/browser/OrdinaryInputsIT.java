@@ -1,5 +1,7 @@
 package com.jitrace.acceptance.browser;
 
+import java.util.ArrayList;
+import java.net.http.HttpResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -45,7 +47,7 @@ class OrdinaryInputsIT {
         browser = ChromiumFinder.launch(playwright);
         brand = new OrganisationClient(site, site.apiKey("brand-admin"))
                 .first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id");
-        codes = Makers.released(site, brand, brand.id(OrganisationClient.Kind.PRODUCT), 50);
+        codes = Makers.released(site, brand, brand.id(OrganisationClient.Kind.PRODUCT), 10_000);
     }
 
     @AfterAll
@@ -214,5 +216,29 @@ class OrdinaryInputsIT {
                 .contains("DE-HE", at.toString().substring(0, 10));
         assertThat(brand.call("GET", "/api/v1/stock?state=sold", JSON, "").body())
                 .contains("FILTER");
+    }
+
+
+    @Test
+    void theLargestFileIsCheckedAndScatteredCodesAreSoldInOneRequest() {
+        String path = "/api/v1/imports?act=sell";
+        String header = "Code;Region;Ort\n";
+        String rows = codes.stream().map(row -> row[2] + ";Hessen;Gießen\n").collect(Collectors.joining());
+        for (int times : new int[] {1, 1, 1, 10}) {
+            long begun = System.nanoTime();
+            HttpResponse<String> answer = brand.call("POST", path, "text/csv", header + rows.repeat(times));
+            System.out.printf("inputs: %d0,000 rows: %.1f s%n", times, (System.nanoTime() - begun) / 1e9);
+            assertThat(answer.body()).contains(times == 1 ? "\"rows\":10000" : "2 MB and 10000 rows");
+        }
+        List<String> scattered = new ArrayList<>();
+        for (int index = 1_600; index < codes.size(); index += 2) {
+            scattered.add('"' + codes.get(index)[2] + '"');
+        }
+        brand.post("/api/v1/sales", "{\"region\":\"DE-HH\",\"codes\":" + scattered + "}");
+        brand.settle(Duration.ofMinutes(5));
+        for (String[] sold : List.of(codes.get(1_600), codes.get(9_998))) {
+            String item = "/api/v1/items/" + sold[1] + "/" + sold[2];
+            assertThat(brand.get(item).toString()).contains("\"SOLD\"");
+        }
     }
 }
