@@ -157,7 +157,7 @@ class BaselineIT {
 
     @Test
     void aVisitorWhoIsNotSignedInHasNoSession() throws IOException {
-        for (String page : List.of("signin", "apply", "application", "join", "password", "help")) {
+        for (String page : List.of("signin", "apply", "application", "join", "password", "forgot", "help")) {
             HttpResponse<String> answer = site.send(to("/console/" + page + ".xhtml"));
             assertThat(answer.statusCode()).as(page).isEqualTo(200);
             assertThat(answer.headers().allValues("Set-Cookie")).as(page).isEmpty();

@@ -29,7 +29,8 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
             Optional<String> nameServer,
             Proxies proxies,
             Monitors monitors,
-            MailServer mail) {
+            MailServer mail,
+            IdentityProviders identityProviders) {
         public Web {
             publicUrl = publicUrl.map(url -> url.replaceFirst("/+$", ""));
             publicUrl
@@ -49,7 +50,7 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
         }
 
         public Web on(int chosenPort) {
-            return new Web(bind, chosenPort, publicUrl, nameServer, proxies, monitors, mail);
+            return new Web(bind, chosenPort, publicUrl, nameServer, proxies, monitors, mail, identityProviders);
         }
 
         /** A likely mistake that does not prevent the start. The server speaks plain HTTP, so a proxy ends the TLS of the public address. */
@@ -238,7 +239,8 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
                 optional(lookUp, "JITRACE_NAME_SERVER"),
                 Proxies.read(or(lookUp, "JITRACE_PROXIES", "")),
                 new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")),
-                MailServer.read(lookUp));
+                MailServer.read(lookUp),
+                new IdentityProviders(lookUp.apply("JITRACE_IDENTITY_PROVIDERS")));
         PluginRules plugins = new PluginRules(
                 root.resolve(
                         or(lookUp, "JITRACE_PLUGINS", home.resolve("plugins").toString())),

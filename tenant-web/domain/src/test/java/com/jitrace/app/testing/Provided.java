@@ -13,6 +13,8 @@ import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.mail.SmtpTransport;
+import com.jitrace.app.organisation.signon.FakeProvider;
+import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -129,6 +131,18 @@ class Provided {
     static MailSettings mailSettings(BaseUrl site, SmtpServer server) {
         return new MailSettings(
                 site.value(), "trace@test.example", Optional.of(new SmtpTransport(server.url(), "", "")));
+    }
+
+    @Produces
+    @Singleton
+    static FakeProvider identityProvider() throws Exception {
+        return new FakeProvider();
+    }
+
+    @Produces
+    @Singleton
+    static SignOnSettings signOnSettings(BaseUrl site, FakeProvider provider) {
+        return SignOnSettings.read(site.value(), provider.issuer());
     }
 
     @Produces

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.job.JobFolder;
 import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.MailTransport;
+import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -104,6 +105,12 @@ public class Provided {
                 settings.demo() ? Optional.of(MailTransport.into(settings.home().resolve("mail"))) : Optional.empty();
         return new MailSettings(
                 settings.baseUrl(), settings.mailFrom(), settings.mailServer().or(() -> files));
+    }
+
+    @Produces
+    @Singleton
+    SignOnSettings signOnSettings() {
+        return SignOnSettings.read(settings.baseUrl(), settings.identityProviders());
     }
 
     @Produces

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring address for monitors; empty = none
  * @param mailFrom the sender of mail
  * @param mailServer empty = none
+ * @param identityProviders the origins that may be called for single sign-on, as listed
  */
 record Settings(
         Path home,
@@ -42,7 +43,8 @@ record Settings(
         Optional<String> nameServer,
         Optional<InetSocketAddress> monitoring,
         String mailFrom,
-        Optional<MailTransport> mailServer) {
+        Optional<MailTransport> mailServer,
+        String identityProviders) {
     static Settings read(UnaryOperator<@Nullable String> property, UnaryOperator<@Nullable String> environment) {
         Source source = new Source(property, environment);
         Path home = Path.of(source.find("JITRACE_HOME").orElse("work")).toAbsolutePath();
@@ -68,7 +70,8 @@ record Settings(
                         .map(server -> new SmtpTransport(
                                 URI.create(server),
                                 source.find("JITRACE_MAIL_USER").orElse(""),
-                                source.find("JITRACE_MAIL_PASSWORD").orElse(""))));
+                                source.find("JITRACE_MAIL_PASSWORD").orElse(""))),
+                source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""));
     }
 
     /** @param written like 127.0.0.1:9464, or the port alone for this machine */

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The account of a person or an API client, as a row of the control database. */
 @Entity
@@ -22,6 +23,7 @@ public class Account {
     private String roles;
     private String sponsorId = "";
     private long sponsoredAt;
+    private @Nullable String subjectHash;
     private long createdAt;
     private int administrator;
     private long disabledAt;
@@ -86,7 +88,21 @@ public class Account {
 
     /** Whether it is an administrator's: it can invite users into its organisation and change their roles. */
     boolean leads() {
-        return administrator == 1 || roles().contains(Role.BRAND_ADMIN);
+        return !federated() && (administrator == 1 || roles().contains(Role.BRAND_ADMIN));
+    }
+
+    /** Whether it signs in at the organisation's identity provider. It then gets nothing that would outlast its removal there. */
+    boolean federated() {
+        return subjectHash != null;
+    }
+
+    void federate(String hashOfSubject, String name) {
+        subjectHash = hashOfSubject;
+        displayName = name;
+    }
+
+    void endSessions() {
+        version++;
     }
 
     boolean disabled() {

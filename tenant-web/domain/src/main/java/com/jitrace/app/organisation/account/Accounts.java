@@ -102,7 +102,8 @@ public class Accounts {
         // the database takes more spellings as equal, and each of them would have tries of its own
         Optional<Account> found = databases
                 .control(session -> byLogin(session, login))
-                .filter(account -> triesName(account.login()).equals(name));
+                .filter(account ->
+                        !account.federated() && triesName(account.login()).equals(name));
         String hash = found.map(Account::passwordHash).orElse(hashOfNobody);
         Optional<SignedIn> who = Passwords.fits(password, hash) ? found.flatMap(this::unchanged) : Optional.empty();
         if (who.isEmpty()) {
@@ -185,6 +186,12 @@ public class Accounts {
     /** Drops the cached permissions of a changed account. Other web nodes notice the change within two seconds. */
     void changed(String accountId) {
         standings.invalidate(accountId);
+    }
+
+    /** Whether the account signs in at its organisation's identity provider. */
+    public boolean isFederated(String accountId) {
+        return databases.control(
+                session -> session.find(Account.class, accountId).federated());
     }
 
     /** The sign-in name of an account. */

@@ -93,6 +93,7 @@ public class HelpingWithPasswords {
         SignedIn helper = user.required();
         Help help = databases.control(session -> whom.apply(session)
                 .<Help>map(account -> refusal(account.id(), account.roles(), account.disabled(), helper)
+                        .or(() -> account.federated() ? Optional.of("provider.decides") : Optional.empty())
                         .<Help>map(NoLink::new)
                         .orElseGet(() -> new Link(account.login(), links.make(session, account, helper.accountId()))))
                 .orElseGet(() -> new NoLink("team.unknown")));
@@ -110,8 +111,8 @@ public class HelpingWithPasswords {
         }
         SignedIn admin = user.required();
         return team.members().stream()
-                .filter(one ->
-                        refusal(one.id(), one.roles(), one.disabled(), admin).isEmpty())
+                .filter(one -> !one.federated()
+                        && refusal(one.id(), one.roles(), one.disabled(), admin).isEmpty())
                 .map(Team.Member::id)
                 .collect(Collectors.toSet());
     }

@@ -64,6 +64,9 @@ public class ManagingKeys {
     public Optional<String> create(KeyRequest wish) {
         Caller.requireRecentFactor();
         SignedIn who = user.required();
+        if (accounts.isFederated(who.accountId())) {
+            throw new NotAllowed("a key would outlast the removal of this person at the identity provider");
+        }
         if (own().stream().filter(Key::works).count() >= KEYS_MAX) {
             return Optional.empty();
         }

@@ -19,7 +19,14 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class Team {
-    public record Member(String id, String login, String name, Set<Role> roles, boolean leads, boolean disabled) {}
+    public record Member(
+            String id,
+            String login,
+            String name,
+            Set<Role> roles,
+            boolean leads,
+            boolean disabled,
+            boolean federated) {}
 
     /**
      * An invited person who has not used the link yet.
@@ -42,7 +49,7 @@ public class Team {
      */
     public record NotDone(String code) implements Change {}
 
-    private static final int PEOPLE_MAX = 500;
+    static final int PEOPLE_MAX = 500;
 
     private final Databases databases;
     private final Accounts accounts;
@@ -76,7 +83,8 @@ public class Team {
 
     public List<Member> members() {
         return databases.control(session -> all(session, user.required().organisation()).stream()
-                .map(a -> new Member(a.id(), a.login(), a.displayName(), a.roles(), a.leads(), a.disabled()))
+                .map(a -> new Member(
+                        a.id(), a.login(), a.displayName(), a.roles(), a.leads(), a.disabled(), a.federated()))
                 .toList());
     }
 
@@ -151,7 +159,8 @@ public class Team {
                 id,
                 SecurityEvent.Kind.ROLES,
                 Account.written(roles),
-                (roster, account) -> roster.refuse(account.id(), roles),
+                (roster, account) ->
+                        account.federated() ? Optional.of("provider.decides") : roster.refuse(account.id(), roles),
                 account -> account.takeRoles(roles));
     }
 

@@ -21,6 +21,8 @@ public class Assurances {
         MUST_ADD,
         /** It was shown, but too long ago for sensitive steps. */
         STALE,
+        /** The identity provider decides, about factors too. */
+        FEDERATED,
         FULL
     }
 
@@ -50,10 +52,14 @@ public class Assurances {
     Level read(String sessionHash) {
         return databases
                 .control(session -> Sql.of("""
-                SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id), o.requires_factor, s.confirmed_at
+                SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id), o.requires_factor, s.confirmed_at, a.subject_hash
                 FROM kept_session s JOIN account a ON a.id = s.account_id JOIN organisation o ON o.id = a.organisation_id
                 WHERE s.secret_hash = ?""", sessionHash)
-                        .list(session, row -> level(row.getBoolean(1), row.getBoolean(2), row.getLong(3))))
+                        .list(
+                                session,
+                                row -> row.getString(4) != null
+                                        ? Level.FEDERATED
+                                        : level(row.getBoolean(1), row.getBoolean(2), row.getLong(3))))
                 .stream()
                 .findFirst()
                 .orElse(Level.ENDED);

@@ -146,6 +146,9 @@ public class ManagingFactors {
 
     private Change change(BiFunction<Session, List<Factor>, Change> work) {
         Assurances.Level level = assurances.read(Caller.current().session());
+        if (level == Assurances.Level.FEDERATED) {
+            return new NotChanged("provider.decides");
+        }
         if (level != Assurances.Level.FULL && level != Assurances.Level.MUST_ADD) {
             throw new FactorDue();
         }

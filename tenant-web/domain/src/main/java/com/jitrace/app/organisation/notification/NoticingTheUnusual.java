@@ -42,6 +42,8 @@ class NoticingTheUnusual {
         } else if (entry.kind() == SecurityEvent.Kind.EXPORT
                 && databases.of(organisation, session -> exportsInAnHour(session, entry)) == HOURLY_EXPORTS) {
             tellAdministrators(written, "security.exports", entry.who());
+        } else if (entry.kind() == SecurityEvent.Kind.PROVIDER_SET) {
+            tellAdministrators(written, "security.provider", entry.subject());
         } else if (OF_FACTORS.contains(entry.kind())) {
             tell(
                     organisation,

@@ -1,8 +1,10 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.organisation.factor.Assurances;
+import com.jitrace.app.organisation.signon.SigningOn;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.security.enterprise.AuthenticationStatus;
@@ -26,9 +28,11 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
     private final IdentityStoreHandler stores;
     private final Sessions sessions;
     private final Assurances assurances;
+    private final SigningOn signOn;
 
     @Inject
-    CallerAuthentication(IdentityStoreHandler stores, Sessions sessions, Assurances assurances) {
+    CallerAuthentication(IdentityStoreHandler stores, Sessions sessions, Assurances assurances, SigningOn signOn) {
+        this.signOn = signOn;
         this.assurances = assurances;
         this.stores = stores;
         this.sessions = sessions;
@@ -66,12 +70,16 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
             return caller.map(c -> admit(c, context)).orElseGet(context::doNothing);
         }
         return sessions.resume(request)
-                .filter(who -> {
-                    String session = Sessions.name(request);
-                    return new SessionTrust(session, assurances.of(session)).admits(request);
-                })
+                .filter(who -> isTrusted(request, who))
                 .map(who -> admit(new SignedInPrincipal(who), context))
                 .orElseGet(context::doNothing);
+    }
+
+    private boolean isTrusted(HttpServletRequest request, SignedIn who) {
+        String session = Sessions.name(request);
+        Assurances.Level level = assurances.of(session);
+        return (level != Assurances.Level.FEDERATED || signOn.stillBelongs(who))
+                && new SessionTrust(session, level).admits(request);
     }
 
     private Optional<SignedInPrincipal> check(Credential credential) {

@@ -22,7 +22,7 @@ record SessionTrust(String session, Assurances.Level level) {
     boolean admits(HttpServletRequest request) {
         request.setAttribute(ATTRIBUTE, this);
         return switch (level) {
-            case FULL, STALE -> true;
+            case FULL, STALE, FEDERATED -> true;
             case MUST_SHOW, MUST_ADD -> request.getRequestURI().equals(door());
             case ENDED -> false;
         };
@@ -38,6 +38,6 @@ record SessionTrust(String session, Assurances.Level level) {
     }
 
     Caller caller(String address) {
-        return new Caller(address, session, level != Assurances.Level.FULL && level != Assurances.Level.ENDED);
+        return new Caller(address, session, level == Assurances.Level.STALE || level == Assurances.Level.MUST_SHOW);
     }
 }

@@ -171,7 +171,11 @@ final class Sessions {
     }
 
     private Cookie cookie(String value, int maxAgeSeconds) {
-        Cookie cookie = new Cookie(cookieName(), value);
+        return secretCookie(cookieName(), value, maxAgeSeconds, tls);
+    }
+
+    static Cookie secretCookie(String name, String value, int maxAgeSeconds, boolean tls) {
+        Cookie cookie = new Cookie(name, value);
         cookie.setHttpOnly(true);
         cookie.setSecure(tls);
         cookie.setPath("/");

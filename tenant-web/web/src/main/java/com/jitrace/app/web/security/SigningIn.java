@@ -74,7 +74,7 @@ public class SigningIn {
         return welcome;
     }
 
-    private boolean admit(HttpServletRequest request, HttpServletResponse response, SignedIn who) {
+    boolean admit(HttpServletRequest request, HttpServletResponse response, SignedIn who) {
         return security.authenticate(
                         request, response, AuthenticationParameters.withParams().credential(new ProvenPerson(who)))
                 == AuthenticationStatus.SUCCESS;

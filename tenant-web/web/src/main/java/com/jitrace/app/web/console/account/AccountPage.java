@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.account;
 
+import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.ManagingKeys;
@@ -36,6 +37,9 @@ public class AccountPage {
     private ManagingKeys keys;
 
     @Inject
+    private Accounts accounts;
+
+    @Inject
     AccountPage(OwnAccount own, CurrentUser user, Shell shell) {
         this.own = own;
         this.user = user;
@@ -46,7 +50,11 @@ public class AccountPage {
 
     /** Whether the user can have API keys; auditors cannot, because they only read. */
     public boolean isKeysToo() {
-        return !user.required().roles().equals(Set.of(Role.AUDITOR));
+        return !user.required().roles().equals(Set.of(Role.AUDITOR)) && !isFederated();
+    }
+
+    public boolean isFederated() {
+        return accounts.isFederated(user.required().accountId());
     }
 
     public @Nullable String changePassword() {

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MailTest {
+class MailIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Post");
     private static final SignedIn ADMIN = BRAND.person(Role.BRAND_ADMIN);
@@ -274,7 +274,7 @@ class MailTest {
     private List<Mail> inbox(String address) {
         APPLICATION.the(MailingNotifications.class).round(BRAND.id());
         sending.round();
-        return server.to(address).stream().map(MailTest::read).toList();
+        return server.to(address).stream().map(MailIT::read).toList();
     }
 
     /** Each mail has text and HTML, one link, and nothing that loads. */

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class BetweenOrganisationsTest {
+class BetweenOrganisationsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestChannel WINE = TestChannel.of("Walled");
     private static final TestOrganisation RIVAL = TestOrganisation.brand(APPLICATION, "Rival");

@@ -1,0 +1,102 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/** Keeps the accounts of people who sign in at their organisation's identity provider as the provider describes them. */
+@ApplicationScoped
+public class FederatedAccounts {
+    /**
+     * A person as the provider describes them.
+     *
+     * @param subject with its issuer; it alone finds the account, because names can be chosen
+     * @param roles none when the person is in no group that counts
+     */
+    public record Person(String subject, String login, String name, Set<Role> roles) {}
+
+    private static final int NAME_CHARACTERS_MAX = 100;
+    private static final int SUFFIX_DIGITS = 8;
+
+    private final Databases databases;
+    private final Accounts accounts;
+    private final SecurityLog log;
+    private final Clock clock;
+    private final RandomGenerator chance;
+
+    @Inject
+    FederatedAccounts(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator chance) {
+        this.databases = databases;
+        this.accounts = accounts;
+        this.log = log;
+        this.clock = clock;
+        this.chance = chance;
+    }
+
+    /**
+     * Opens or updates the account. Empty when the person has no role, is disabled here, or the team is full.
+     *
+     * @param setBy the administrator who set the provider up at {@code setAt}, and so could have made this person up
+     */
+    public Optional<SignedIn> admit(OrganisationId organisation, Person person, String setBy, long setAt) {
+        String hash = Secrets.sha256(organisation + " " + person.subject());
+        return databases.control(session -> {
+            session.find(Organisation.class, organisation.value(), LockModeType.PESSIMISTIC_WRITE);
+            Optional<Account> known = session.createQuery("from Account a where a.subjectHash = :hash", Account.class)
+                    .setParameter("hash", hash)
+                    .uniqueResultOptional();
+            if (person.roles().isEmpty()
+                    || known.map(Account::disabled)
+                            .orElseGet(() -> Team.all(session, organisation).size() >= Team.PEOPLE_MAX)) {
+                return Optional.empty();
+            }
+            // no invited name has a #
+            Account account = known.orElseGet(() -> new Account(
+                            OrganisationId.random(chance).value(),
+                            organisation.value(),
+                            cut(person.login()) + "#" + hash.substring(0, SUFFIX_DIGITS),
+                            "",
+                            "",
+                            person.roles())
+                    .createdAt(clock.millis()));
+            account.federate(hash, cut(person.name()));
+            if (known.isEmpty() || !account.roles().equals(person.roles())) {
+                account.sponsoredBy(setBy, setAt);
+                account.takeRoles(person.roles());
+                session.persist(account);
+                changed(session, account, known.isEmpty() ? SecurityEvent.Kind.JOINED : SecurityEvent.Kind.ROLES);
+            }
+            return Optional.of(Accounts.describe(session, account));
+        });
+    }
+
+    /** Ends the account's sessions, in the caller's transaction on the control database. */
+    public void endSessions(Session session, String accountId) {
+        Account account = session.find(Account.class, accountId, LockModeType.PESSIMISTIC_WRITE);
+        account.endSessions();
+        changed(session, account, SecurityEvent.Kind.ACCESS_ENDED);
+    }
+
+    private void changed(Session session, Account account, SecurityEvent.Kind kind) {
+        SignedIn who = Accounts.describe(session, account);
+        databases.afterCommit(() -> {
+            accounts.changed(account.id());
+            log.record(who, kind, account.login() + " " + Account.written(who.roles()));
+            if (kind != SecurityEvent.Kind.ACCESS_ENDED && who.has(Role.BRAND_ADMIN)) {
+                log.record(who, SecurityEvent.Kind.ADMINISTRATOR, account.login());
+            }
+        });
+    }
+
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), NAME_CHARACTERS_MAX)).replaceAll("\\p{Cntrl}", " ");
+    }
+}

@@ -1,0 +1,147 @@
+package com.jitrace.app.organisation.signon;
+
+import com.jitrace.app.organisation.account.FederatedAccounts;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** The providers of organisations and the refresh tokens of their people, in the control database; secrets are encrypted. */
+@ApplicationScoped
+class StoredProviders {
+    record Setup(IdentityProvider provider, String setBy, long setAt) {}
+
+    /** @param due whether the caller is the one to ask the provider now */
+    record Standing(String refreshToken, long vouchedAt, boolean due) {}
+
+    private static final String SECRET = "client secret";
+    private static final String TOKEN = "refresh token";
+
+    private final Databases databases;
+    private final Sealing sealing;
+    private final FederatedAccounts accounts;
+    private final Clock clock;
+
+    @Inject
+    StoredProviders(Databases databases, Sealing sealing, FederatedAccounts accounts, Clock clock) {
+        this.databases = databases;
+        this.sealing = sealing;
+        this.accounts = accounts;
+        this.clock = clock;
+    }
+
+    Optional<Setup> of(OrganisationId organisation) {
+        String id = organisation.value();
+        return databases
+                .control(session -> Sql.of(
+                                "SELECT issuer, client_id, sealed_secret, scopes, group_roles, set_by, set_at FROM identity_provider WHERE organisation_id = ?",
+                                id)
+                        .list(
+                                session,
+                                row -> new Setup(
+                                        new IdentityProvider(
+                                                row.getString(1),
+                                                row.getString(2),
+                                                sealing.open(SECRET, id, row.getString(3)),
+                                                row.getString(4),
+                                                groups(row.getString(5))),
+                                        row.getString(6),
+                                        row.getLong(7))))
+                .stream()
+                .findFirst();
+    }
+
+    private static Map<Role, String> groups(String lines) {
+        return lines.lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(pair -> Role.valueOf(pair[0]), pair -> pair[1]));
+    }
+
+    /** Also signs out all who came in by the settings before. */
+    void replace(SignedIn admin, Optional<IdentityProvider> next) {
+        String id = admin.organisationId();
+        databases.control(session -> {
+            Sql.of("DELETE FROM identity_provider WHERE organisation_id = ?", id)
+                    .execute(session);
+            next.ifPresent(provider -> Sql.of(
+                            "INSERT INTO identity_provider (organisation_id, issuer, client_id, sealed_secret, scopes, group_roles, set_by, set_at) VALUES (?)",
+                            List.of(
+                                    id,
+                                    provider.issuer(),
+                                    provider.clientId(),
+                                    sealing.seal(SECRET, id, provider.secret()),
+                                    provider.scopes(),
+                                    provider.groups().entrySet().stream()
+                                            .map(one -> one.getKey() + "=" + one.getValue())
+                                            .collect(Collectors.joining("\n")),
+                                    admin.accountId(),
+                                    clock.millis()))
+                    .execute(session));
+            Sql.of(
+                            "SELECT a.id FROM provider_grant g JOIN account a ON a.id = g.account_id WHERE a.organisation_id = ?",
+                            id)
+                    .texts(session)
+                    .forEach(account -> end(session, account));
+            return true;
+        });
+    }
+
+    void vouched(String accountId, String refreshToken) {
+        databases.control(session -> {
+            Sql.of(
+                            "REPLACE INTO provider_grant (account_id, sealed_token, vouched_at, asked_at) VALUES (?, ?, ?, ?)",
+                            accountId,
+                            sealing.seal(TOKEN, accountId, refreshToken),
+                            clock.millis(),
+                            clock.millis())
+                    .execute(session);
+            return true;
+        });
+    }
+
+    /** It is due for one caller in each period, because a provider may take a refresh token only once. */
+    Optional<Standing> standing(String accountId, Duration period) {
+        long now = clock.millis();
+        return databases.control(session -> {
+            Optional<Standing> found = Sql.of(
+                            "SELECT sealed_token, vouched_at, asked_at FROM provider_grant WHERE account_id = ? FOR UPDATE",
+                            accountId)
+                    .list(
+                            session,
+                            row -> new Standing(
+                                    sealing.open(TOKEN, accountId, row.getString(1)),
+                                    row.getLong(2),
+                                    now - row.getLong(3) >= period.toMillis()))
+                    .stream()
+                    .findFirst();
+            if (found.filter(Standing::due).isPresent()) {
+                Sql.of("UPDATE provider_grant SET asked_at = ? WHERE account_id = ?", now, accountId)
+                        .execute(session);
+            }
+            return found;
+        });
+    }
+
+    void end(String accountId) {
+        databases.control(session -> {
+            end(session, accountId);
+            return true;
+        });
+    }
+
+    private void end(Session session, String accountId) {
+        Sql.of("DELETE FROM provider_grant WHERE account_id = ?", accountId).execute(session);
+        accounts.endSessions(session, accountId);
+    }
+}

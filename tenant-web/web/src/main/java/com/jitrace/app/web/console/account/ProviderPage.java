@@ -1,0 +1,110 @@
+package com.jitrace.app.web.console.account;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.signon.IdentityProvider;
+import com.jitrace.app.organisation.signon.ProviderFault;
+import com.jitrace.app.organisation.signon.SettingUpSignOn;
+import com.jitrace.app.organisation.signon.SignOnSettings;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.security.SignOnServlet;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Single sign-on: its settings on the page of the team, and its link and faults on the sign-in page. */
+@Named
+@RequestScoped
+public class ProviderPage {
+    private @Nullable Optional<IdentityProvider> present;
+
+    private final SettingUpSignOn setup;
+    private final SignOnSettings settings;
+    private final CurrentUser user;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    ProviderPage(SettingUpSignOn setup, SignOnSettings settings, CurrentUser user, Here here, Shell shell) {
+        this.setup = setup;
+        this.settings = settings;
+        this.user = user;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public String lastOrganisation() {
+        return SignOnServlet.lastOrganisation((HttpServletRequest)
+                        FacesContext.getCurrentInstance().getExternalContext().getRequest())
+                .orElse("");
+    }
+
+    public String fault() {
+        return shell.say("provider." + here.choice("provider", ProviderFault.Reason.START_AGAIN));
+    }
+
+    public boolean isOffered() {
+        return !user.required().has(Role.OPERATOR);
+    }
+
+    /** The allowed providers are not shown: their names would tell who else works here. */
+    public boolean isOn() {
+        return !settings.origins().isEmpty();
+    }
+
+    private Optional<IdentityProvider> present() {
+        if (present == null) {
+            present = setup.present();
+        }
+        return present;
+    }
+
+    /** The stored issuer, or "". */
+    public String issuer() {
+        return present().map(IdentityProvider::issuer).orElse("");
+    }
+
+    public String start() {
+        return settings.start(user.required().organisation());
+    }
+
+    public String back() {
+        return settings.back(user.required().organisation()).toString();
+    }
+
+    /** What a field of the form shows: what was typed, else what is stored. */
+    public String value(String field) {
+        if (here.text("dialog").equals("provider")) {
+            return here.text(field);
+        }
+        IdentityProvider shown = present().orElseGet(() -> new IdentityProvider("", "", "", "profile", Map.of()));
+        return switch (field) {
+            case "issuer" -> shown.issuer();
+            case "client" -> shown.clientId();
+            case "scopes" -> shown.scopes();
+            default -> shown.groups().getOrDefault(Role.valueOf(field), "");
+        };
+    }
+
+    public @Nullable String connect() {
+        Map<Role, String> groups = Stream.of(Role.values())
+                .filter(role -> !here.text(role.name()).isEmpty())
+                .collect(Collectors.toMap(role -> role, role -> here.text(role.name())));
+        Optional<String> refusal = setup.connect(new IdentityProvider(
+                here.text("issuer"), here.text("client"), here.text("secret"), here.text("scopes"), groups));
+        return refusal.isPresent() ? shell.refuse(shell.say(refusal.get())) : shell.go("team", "provider.saved");
+    }
+
+    public String disconnect() {
+        setup.disconnect();
+        return shell.go("team", "provider.removed");
+    }
+}
