@@ -1,7 +1,5 @@
 package com.jitrace.acceptance.browser;
 
-import java.util.ArrayList;
-import java.net.http.HttpResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -11,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -217,7 +217,6 @@ class OrdinaryInputsIT {
         assertThat(brand.call("GET", "/api/v1/stock?state=sold", JSON, "").body())
                 .contains("FILTER");
     }
-
 
     @Test
     void theLargestFileIsCheckedAndScatteredCodesAreSoldInOneRequest() {
