@@ -8,10 +8,11 @@
   async function compare(link, registered) {
     const hash = await panel.sha256(link.href);
     if (hash !== registered) return 'changed';
-    const {answer, found, fits} = await panel.prove();
+    const {answer, found} = await panel.prove();
     const sheet = found.steps.find(step => step.id === 'sheet'), named = JSON.parse(answer.proof?.sheet || '{}').media || [];
     if (sheet?.result === 'no' || (sheet?.result === 'ok' && !named.some(file => file.sha256 === hash))) return 'changed';
-    return fits ? 'same' : 'unproven';
+    // city and day of a sale may be closed to this reader; the way to the sheet does not lead through them
+    return found.steps.every(step => step.result === 'ok' || (step.id === 'places' && step.result === 'none')) ? 'same' : 'unproven';
   }
 
   for (const line of section.querySelectorAll('[data-sha256]')) {

@@ -4,18 +4,17 @@
 (async () => {
 'use strict';
 if (!crypto.subtle) await import('/static/digest.js');
-const { sha, hex, unhex, verifies } = await import('/static/verifier.js');
+const [{ sha, hex, unhex, verifies }, { catchScans, offerCamera }] = await Promise.all([import('/static/verifier.js'), import('/static/gate-scanners.js')]);
 
 const ANSWER_MILLIS_MAX = 3000;
+const SNAPSHOT_LOAD_MILLIS_MAX = 15000;
+const HASH_DIGITS = 16;
 const SNAPSHOT_MILLIS = 60000;
 const SNAPSHOT_EVERY_MILLIS = 20000;
 const TRY_AGAIN_MILLIS = 2000;
-const SAME_CODE_MILLIS = 2000;
-const LOOK_EVERY_MILLIS = 100;
-const LOOK_PIXELS_MAX = 800;
 const SCANS_AT_ONCE = 100;
 const ROWS = 30;
-const SIGNS = { ACCEPT: '✓', QUARANTINE: '!', REJECT: '✗', MEASURE: '?' };
+const SIGNS = { ACCEPT: '✓', QUARANTINE: '!', REJECT: '✗', MEASURE: '?', SAMPLED: '?' };
 
 const main = document.querySelector('[data-gate]');
 const gate = main && main.dataset.gate;
@@ -52,9 +51,9 @@ function start() {
 
   // --- the server
   class Unreachable extends Error {}
-  const ask = async (path, body) => {
+  const ask = async (path, body, millisMax = ANSWER_MILLIS_MAX) => {
     const stop = new AbortController();
-    const late = setTimeout(() => stop.abort(), ANSWER_MILLIS_MAX);
+    const late = setTimeout(() => stop.abort(), millisMax);
     let got;
     try {
       got = await fetch(path, {
@@ -78,18 +77,33 @@ function start() {
   };
 
   // --- the snapshot
+  // what the server answered since the snapshot was asked for, by code: it is newer than the snapshot
+  const answered = new Map();
+  let refreshing = false;
   const refresh = async () => {
+    if (refreshing) return;
+    refreshing = true;
+    const start = performance.now();
     try {
-      const taken = await ask(`/api/v1/gates/${gate}/snapshot`);
+      const taken = await ask(`/api/v1/gates/${gate}/snapshot?v=2`, null, SNAPSHOT_LOAD_MILLIS_MAX);
       const signed = bytes(`jitrace/v1/gate-snapshot\n${taken.content}`);
       if (taken.key !== main.dataset.key
         || !await verifies(unhex(taken.key), unhex(taken.signature), signed, () => import('/static/noble-ed25519.js'))) throw new Error('signature');
       const content = JSON.parse(taken.content);
       if (content.gate !== gate) throw new Error('gate');
-      snapshot = { salt: content.salt, parts: new Map(content.parts.map(part => [part.code, part])), since: performance.now() };
+      const parts = new Map();
+      for (const group of content.groups) {
+        for (let at = 0; at < group.codes.length; at += HASH_DIGITS) parts.set(group.codes.slice(at, at + HASH_DIGITS), group);
+      }
+      snapshot = { salt: content.salt, parts, since: performance.now() };
+      answered.forEach((one, code) => one.at < start && answered.delete(code));
+      performance.clearMeasures('snapshot');
+      performance.measure('snapshot', { start, detail: parts.size });
       reached(true);
     } catch (trouble) {
       if (trouble instanceof Unreachable) reached(false);
+    } finally {
+      refreshing = false;
     }
   };
   const age = () => snapshot ? performance.now() - snapshot.since : Infinity;
@@ -102,15 +116,20 @@ function start() {
     return (found ? found[1] : text).replace(/[-\s]/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');
   };
 
+  /** The same, or the SSCC of a unit's label. */
+  const named = seen => seen.trim().match(/^(?:https?:\/\/[^/]+\/00\/|\]\w\d\x1d?00|\(00\)|00)(\d{18})(?:\W|$)/)?.[1] ?? bare(seen);
+
   /** What the gate may do by itself: let in what the snapshot lets in, once; everything else is put aside. */
   const byItself = async scan => {
     if (!scan.code.trim()) return { decision: 'REJECT', reasons: ['NO_CODE'] };
     if (age() > SNAPSHOT_MILLIS) return { decision: 'QUARANTINE', say: words['live.no-snapshot'] };
-    const code = bare(scan.code);
-    const hash = hex(await sha(bytes('jitrace/v1/gate-code\n'), bytes(snapshot.salt + code))).slice(0, 32);
+    const code = named(scan.code);
+    if (answered.get(code)?.accepted) return { decision: 'REJECT', reasons: ['ALREADY_RECEIVED'] };
+    if (answered.has(code) || scan.measured) return { decision: 'QUARANTINE', reasons: ['ACCEPTED_OFFLINE'] };
+    const hash = hex(await sha(bytes('jitrace/v1/gate-code\n'), bytes(snapshot.salt + code))).slice(0, HASH_DIGITS);
     const part = snapshot.parts.get(hash);
     if (!part) return { decision: 'QUARANTINE', say: words['live.unknown-offline'] };
-    if ((await kept()).some(other => other.id !== scan.id && bare(other.code) === code)) return { decision: 'REJECT', reasons: ['ALREADY_RECEIVED'] };
+    if ((await kept()).some(other => other.local?.decision === 'ACCEPT' && named(other.code) === code)) return { decision: 'REJECT', reasons: ['ALREADY_RECEIVED'] };
     return part.decision === 'ACCEPT'
       ? { decision: 'ACCEPT', say: words['live.let-in'] }
       : { decision: part.decision, reasons: part.reasons.split(' ') };
@@ -124,7 +143,10 @@ function start() {
     return made;
   };
   const reason = code => words[`reason.${code}`] || code;
-  const sentences = result => [...(result.say ? [result.say] : []), ...(result.unit ? ofUnit(result) : (result.reasons || []).map(one => reason(one.code || one)))];
+  const worded = (key, ...values) => words[key].replace(/\{(\d)}/g, (_, at) => values[at]);
+  const sentences = result => [...(result.say ? [result.say] : []), ...(result.unit ? ofUnit(result) : (result.reasons || []).map(one => reason(one.code || one))),
+    ...(result.deviations || []).map(one => worded(`finding.${one.by}${one.found ? '' : '-missing'}`, one.name, one.found, one.expected)),
+    ...(result.toMeasure ? [worded('live.to-measure', result.toMeasure)] : [])];
   const ofUnit = result => [words['unit-parts'].replace('{0}', result.parts),
     ...result.reasons.filter(one => !result.troubles.some(some => some.reasons.includes(one.code))).map(one => words[`unit.${one.code}`] || reason(one.code)),
     ...result.troubles.map(some => `${some.items}: ${some.reasons.map(reason).join(' ')}`)];
@@ -169,8 +191,24 @@ function start() {
   };
 
   // --- the list, as the server has it
+  const errands = document.getElementById('errands');
+  const listErrands = all => {
+    errands.hidden = !all.length;
+    errands.querySelector('ol').replaceChildren(...all.map(one => {
+      const line = element('li', '', 'QUARANTINE');
+      line.append(element('b', words[`errand.${one.errand}`]), ` ${one.product} `, element('span', one.code, 'code'));
+      return line;
+    }));
+  };
   let listed = false;
+  let outdated = false;
+  let later = 0;
+  const listLater = () => {
+    clearTimeout(later);
+    later = setTimeout(list, TRY_AGAIN_MILLIS);
+  };
   const list = async () => {
+    outdated = listed;
     if (listed) return;
     listed = true;
     try {
@@ -187,11 +225,13 @@ function start() {
         }
         return line;
       }));
-      if (scans.some(scan => scan.standing === 'WAITING')) setTimeout(list, TRY_AGAIN_MILLIS);
+      listErrands(await ask(`/api/v1/gates/${gate}/errands`));
+      if (scans.some(scan => scan.standing === 'WAITING')) listLater();
     } catch (trouble) {
-      if (!(trouble instanceof Unreachable)) say(trouble.message);
+      if (trouble instanceof Unreachable) listLater(); else say(trouble.message);
     } finally {
       listed = false;
+      if (outdated) list();
     }
   };
 
@@ -202,6 +242,7 @@ function start() {
       const answers = await ask(`/api/v1/gates/${gate}/scans`, {
         scans: some.map(scan => ({
           id: scan.id, code: scan.code, at: scan.at, acceptedOffline: Boolean(scan.local && scan.local.decision === 'ACCEPT'),
+          asideOffline: Boolean(scan.local && scan.local.decision !== 'ACCEPT'),
           ...(scan.measured && { measured: scan.measured }),
         })),
       });
@@ -214,7 +255,10 @@ function start() {
     }
   };
   const told = (scan, result) => {
-    if (scan.local && scan.local.decision === 'ACCEPT' && result.decision !== 'ACCEPT') {
+    answered.set(named(scan.code), { at: performance.now(), accepted: result.decision === 'ACCEPT' });
+    if (scan.measured && result.reasons.map(one => one.code).join() === 'IN_UNIT') {
+      show(scan, { decision: 'SAMPLED', say: words['live.sample-good'] });
+    } else if (scan.local && scan.local.decision === 'ACCEPT' && result.decision !== 'ACCEPT') {
       show(scan, { ...result, say: words['live.refused-after'] });
     } else if (!scan.local || scan.local.decision !== result.decision) {
       show(scan, result);
@@ -222,7 +266,7 @@ function start() {
       return;
     }
     if (scan.local) count(scan.local.decision, -1);
-    if (result.decision === 'MEASURE') askToMeasure(scan, result.measure);
+    if (result.decision === 'MEASURE' && measure.hidden) askToMeasure(scan, result.measure);
   };
   const flush = () => {
     working = working.then(async () => {
@@ -259,13 +303,24 @@ function start() {
       const typed = element('input');
       Object.assign(typed, { type: 'text', id: `value-${i}`, required: one.required, autocomplete: 'off', maxLength: 200 });
       label.htmlFor = typed.id;
-      Object.assign(typed.dataset, { name: one.name, unit: one.unit });
+      Object.assign(typed.dataset, { name: one.name, unit: one.unit, target: one.target });
       field.append(label, typed);
       return field;
     }));
     measure.dataset.code = scan.code;
     measure.hidden = false;
-    values.querySelector('input').focus();
+    document.getElementById('measure-code').textContent = scan.code;
+    // a scanner may be in the middle of the next code
+    if (!input.value) values.querySelector('input').focus();
+  };
+  document.getElementById('measure-not').addEventListener('click', () => {
+    measure.hidden = true;
+    input.focus();
+  });
+  const scanned = code => {
+    if (measure.hidden) return judge(code);
+    if (code !== measure.dataset.code) show({ code: measure.dataset.code }, { decision: 'MEASURE', say: worded('live.measure-first', code) });
+    if (!measure.contains(document.activeElement)) measure.querySelector('input').focus();
   };
   measure.addEventListener('submit', event => {
     event.preventDefault();
@@ -305,68 +360,11 @@ function start() {
     input.value = '';
     input.focus();
     if (none) judge('');
-    else if (code.trim()) judge(code.trim());
+    else if (code.trim()) scanned(code.trim());
   });
 
-  // --- the camera: its pictures are read by a worker, which is fetched when the camera is first opened
-  const camera = document.getElementById('camera');
-  const view = document.getElementById('view');
-  let watching = null;
-  const stopWatching = () => {
-    watching.getTracks().forEach(track => track.stop());
-    watching = null;
-    view.hidden = true;
-    camera.setAttribute('aria-pressed', 'false');
-  };
-  const codeReader = () => {
-    const reader = new Worker('/static/code-reader.js');
-    const canvas = document.createElement('canvas');
-    const context = canvas.getContext('2d', { willReadFrequently: true });
-    // Asked for the code in the picture: "" when there is none.
-    return () => new Promise((found, trouble) => {
-      reader.onmessage = ({ data }) => data.trouble ? trouble(new Error(data.trouble)) : found(data.text);
-      reader.onerror = () => trouble(new Error('the reader of codes was not loaded'));
-      const scale = Math.min(1, LOOK_PIXELS_MAX / Math.max(view.videoWidth, view.videoHeight, 1));
-      canvas.width = Math.max(1, Math.round(view.videoWidth * scale));
-      canvas.height = Math.max(1, Math.round(view.videoHeight * scale));
-      context.drawImage(view, 0, 0, canvas.width, canvas.height);
-      reader.postMessage(context.getImageData(0, 0, canvas.width, canvas.height));
-    });
-  };
-  let read = null;
-  const watch = async () => {
-    if (watching) return stopWatching();
-    try {
-      read = read || codeReader();
-      watching = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
-      view.srcObject = watching;
-      view.hidden = false;
-      camera.setAttribute('aria-pressed', 'true');
-      await view.play();
-      let last = { code: '', at: 0 };
-      const look = async () => {
-        if (!watching) return;
-        const found = await read();
-        const now = performance.now();
-        if (found && (found !== last.code || now - last.at > SAME_CODE_MILLIS)) judge(found);
-        if (found) last = { code: found, at: now };
-        setTimeout(() => look().catch(noCamera), LOOK_EVERY_MILLIS);
-      };
-      await look();
-    } catch (trouble) {
-      noCamera(trouble);
-    }
-  };
-  const noCamera = trouble => {
-    console.warn(trouble);
-    if (watching) stopWatching();
-    read = null;
-    say(words['live.no-camera']);
-  };
-  if (navigator.mediaDevices) {
-    camera.hidden = false;
-    camera.addEventListener('click', watch);
-  }
+  catchScans(main, input, scanned);
+  offerCamera(scanned, () => say(words['live.no-camera']));
 
   // --- sound, only if somebody wants it
   const wanted = document.getElementById('sound');

@@ -177,7 +177,13 @@ class GateIT {
         assertDecision(measured(measuring, 10, "10.04", "1.4301"), "ACCEPT");
         assertDecision(measured(measuring, 11, "10.2", "1.4301"), "QUARANTINE", "OUT_OF_TOLERANCE");
         assertDecision(measured(measuring, 12, "10.0", "plastic"), "REJECT", "SPECIFICATION_DIFFERS");
-        assertDecision(scan(measuring, 13), "ACCEPT");
+        assertDecision(scan(gate, 11), "QUARANTINE", "OUT_OF_TOLERANCE");
+        assertThat(scan(measuring, 13).getString("decision"))
+                .as("bad parts are no sample")
+                .isEqualTo("MEASURE");
+        assertDecision(measured(measuring, 13, "10.0", "1.4301"), "ACCEPT");
+        assertDecision(measured(measuring, 15, "10.0", "1.4301"), "ACCEPT");
+        assertDecision(scan(measuring, 28), "ACCEPT");
         assertThat(scan(gate, 14).getString("decision")).isEqualTo("ACCEPT");
     }
 

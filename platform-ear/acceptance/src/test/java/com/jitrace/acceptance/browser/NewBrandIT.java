@@ -252,7 +252,7 @@ class NewBrandIT {
                 .isTrue();
         mei.click("authorise").isRefused("Choose a partner");
         mei.chooseLabel("partner", "Nordlicht Handel").fill("days", "30");
-        mei.tick("Germany");
+        mei.tick("receive").tick("ship").tick("sell").tick("return").tick("Germany");
         mei.click("authorise").isTold("on its way to the chain");
         assertThat(Deadline.await(FINAL_WITHIN, () -> {
                     mei.open("partners");

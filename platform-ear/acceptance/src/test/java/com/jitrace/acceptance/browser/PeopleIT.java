@@ -411,7 +411,7 @@ class PeopleIT {
             brand.click("show-partners").isTold("Saved.");
             assertThat(brand.page().getByTestId("sight").first()).hasText("Nordlicht Handel → Sudlicht Handel");
             brand.chooseLabel("partner", "Sudlicht Handel").fill("days", "30");
-            brand.tick("Germany");
+            brand.tick("receive").tick("ship").tick("sell").tick("return").tick("Germany");
             brand.click("authorise").isTold("on its way to the chain");
             assertThat(Deadline.await(FINAL_WITHIN, () -> {
                         brand.open("partners");

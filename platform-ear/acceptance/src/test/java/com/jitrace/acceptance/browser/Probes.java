@@ -114,6 +114,7 @@ final class Probes {
             post("/api/v1/gates/{gate}/scans", "{\"code\":\"\"}", Kind.GATE),
             get("/api/v1/gates/{gate}/scans", Kind.GATE),
             get("/api/v1/gates/{gate}/snapshot", Kind.GATE),
+            get("/api/v1/gates/{gate}/errands", Kind.GATE),
             get("/api/v1/scans/{scan}", Kind.SCAN),
             post("/api/v1/scans/{scan}/quarantines", "{\"words\":\"w\"}", Kind.SCAN),
             post("/api/v1/scans/{scan}/overrides", "{\"words\":\"w\"}", Kind.SCAN),

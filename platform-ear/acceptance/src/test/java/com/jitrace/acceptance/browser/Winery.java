@@ -121,7 +121,13 @@ final class Winery implements AutoCloseable {
                     return mei.page().getByTestId("partner").count() > 0;
                 }))
                 .isTrue();
-        mei.chooseLabel("partner", "Handel am Fleet").tick("Germany").click("authorise");
+        mei.chooseLabel("partner", "Handel am Fleet")
+                .tick("receive")
+                .tick("ship")
+                .tick("sell")
+                .tick("return")
+                .tick("Germany")
+                .click("authorise");
         mei.isTold("on its way to the chain");
         assertThat(Deadline.await(FINAL_WITHIN, () -> {
                     mei.open("partners");

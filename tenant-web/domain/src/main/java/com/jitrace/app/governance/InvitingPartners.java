@@ -47,6 +47,21 @@ public class InvitingPartners {
     /** A partner that is not admitted yet. */
     public record Waiting(String brandId, String brand, String partnerId, String partner, PartnerRequest.State state) {}
 
+    /** What a new partner does for the brand; it decides the roles of its first account. */
+    public enum Trade {
+        DISTRIBUTOR,
+        SUPPLIER,
+        BOTH;
+
+        private Set<Role> roles() {
+            return switch (this) {
+                case DISTRIBUTOR -> Set.of(Role.DISTRIBUTOR);
+                case SUPPLIER -> Set.of(Role.SUPPLIER);
+                case BOTH -> Set.of(Role.DISTRIBUTOR, Role.SUPPLIER);
+            };
+        }
+    }
+
     private static final int REQUESTS_MAX = 500;
 
     private final Databases databases;
@@ -77,7 +92,7 @@ public class InvitingPartners {
     }
 
     /** Creates a new organisation. With the returned link its first account can be opened, which can then invite others. */
-    public Outcome inviteNew(String name, String login) {
+    public Outcome inviteNew(String name, String login, Trade trade) {
         SignedIn admin = user.required();
         if (!BrandRequest.isName(name)) {
             return new NotInvited("apply.name-bad");
@@ -96,8 +111,8 @@ public class InvitingPartners {
         }
         Organisation partner = organisations.register(Organisation.Kind.PARTNER, name, null, "");
         ask(admin, partner.id());
-        String token = invitations.invite(
-                partner.id(), new Invitee(login, name, Set.of(Role.DISTRIBUTOR), true), admin.accountId());
+        String token =
+                invitations.invite(partner.id(), new Invitee(login, name, trade.roles(), true), admin.accountId());
         return new Invited(name, token);
     }
 

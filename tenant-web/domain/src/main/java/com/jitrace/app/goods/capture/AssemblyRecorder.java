@@ -18,6 +18,7 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Commission;
 import com.jitrace.chain.entry.Destroy;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Disassemble;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.hibernate.Session;
 
 /**
@@ -55,8 +57,16 @@ public class AssemblyRecorder {
      */
     public record Flow(Stock.Flow way, long quantity, Optional<String> to) {}
 
-    /** An assembly or disassembly: the item, and the parts and counted pieces that go into it or come out of it. */
-    public record Work(AssemblySnapshot.Piece item, List<AssemblySnapshot.Piece> parts, List<Amount> counted) {}
+    /**
+     * An assembly or disassembly: the item, and the parts and counted pieces that go into it or come out of it.
+     *
+     * @param alongside runs in the transaction that records it
+     */
+    public record Work(
+            AssemblySnapshot.Piece item,
+            List<AssemblySnapshot.Piece> parts,
+            List<Amount> counted,
+            Consumer<Session> alongside) {}
 
     private static final int INSIDE_ROWS_MAX = 10_000;
     /** A placeholder for the authorisation check: counted pieces have no codes, and the check does not read these goods. */
@@ -229,12 +239,13 @@ public class AssemblyRecorder {
                 .toList();
         return databases.of(
                 who.organisation(),
-                session -> recording.write(
-                        session,
-                        who,
-                        recording.now(act, where),
-                        List.of(share),
-                        (one, details) -> List.of(making.of(name, new Building.Parts(items, stock), details))));
+                session -> recording.write(session, who, recording.now(act, where), List.of(share), (one, details) -> {
+                    work.alongside().accept(session);
+                    Statement built = making.of(name, new Building.Parts(items, stock), details);
+                    return work.item().state().status().equals(ItemState.ISSUED)
+                            ? List.of(new Commission(one.goods(), Optional.empty(), details), built)
+                            : List.of(built);
+                }));
     }
 
     private static List<BatchItems> items(List<AssemblySnapshot.Piece> parts) {
@@ -251,7 +262,7 @@ public class AssemblyRecorder {
     }
 
     /** Records that items were destroyed. */
-    public Recorded scrap(Selection selection, Optional<PlaceInput> where) {
+    public Recorded scrap(Selection selection, Optional<PlaceInput> where, Consumer<Session> alongside) {
         SignedIn who = user.required();
         ResolvedSelection gathered = gathering.gather(who.organisation(), selection);
         if (!gathered.troubles().isEmpty()) {
@@ -260,14 +271,18 @@ public class AssemblyRecorder {
         if (selection instanceof Selection.OfUnit) {
             return refused("capture.no-unit");
         }
-        return databases.of(
-                who.organisation(),
-                session -> recording.write(
-                        session,
-                        who,
-                        recording.now("destroy", where),
-                        gathered.shares(),
-                        (share, details) -> List.of(new Destroy(share.goods(), details))));
+        return databases.of(who.organisation(), session -> {
+            Recorded recorded = recording.write(
+                    session,
+                    who,
+                    recording.now("destroy", where),
+                    gathered.shares(),
+                    (share, details) -> List.of(new Destroy(share.goods(), details)));
+            if (recorded instanceof Recorded.Waiting) {
+                alongside.accept(session);
+            }
+            return recorded;
+        });
     }
 
     /**

@@ -43,6 +43,9 @@ class CheckingGoods {
     private UnitLabels labels;
 
     @Inject
+    private UnfinishedCheck unfinished;
+
+    @Inject
     CheckingGoods(
             Databases databases,
             ExpectedGoodsReader reader,
@@ -137,6 +140,7 @@ class CheckingGoods {
                             new MovementRules(outlook.goods(), share.party().id(), share.own())
                                     .items(step.act(), share.items(), "")));
         }
+        all.addAll(unfinished.of(session, step));
         return all.stream().map(one -> labelled(session, one)).toList();
     }
 
@@ -217,6 +221,7 @@ class CheckingGoods {
                 }
             }
         });
+        all.addAll(unfinished.of(session, step));
         return all.stream().distinct().map(one -> labelled(session, one)).toList();
     }
 

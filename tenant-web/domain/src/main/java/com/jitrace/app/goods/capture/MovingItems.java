@@ -44,6 +44,9 @@ public class MovingItems {
     private CheckingGoods checking;
 
     @Inject
+    private UnfinishedCheck unfinished;
+
+    @Inject
     private ExpectedGoodsReader reader;
 
     @Inject
@@ -134,6 +137,16 @@ public class MovingItems {
                     .map(Hindrance::trouble)
                     .toList();
         }
+        if (troubles.isEmpty() && opened == Opened.WHOLE) {
+            troubles = databases
+                    .of(
+                            who.organisation(),
+                            session -> unfinished.of(
+                                    session, CheckingGoods.Step.of(SHIP, where, whole(session, gathered.shares()))))
+                    .stream()
+                    .map(Hindrance::trouble)
+                    .toList();
+        }
         if (!troubles.isEmpty()) {
             return new Recorded.NotRecorded(troubles);
         }
@@ -163,7 +176,7 @@ public class MovingItems {
     }
 
     /** Receives goods that were shipped to this organisation. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Recorded receive(Selection selection, Optional<PlaceInput> where) {
         return record(selection, "receive", where, (share, details) -> List.of(new Receive(share.goods(), details)));
     }

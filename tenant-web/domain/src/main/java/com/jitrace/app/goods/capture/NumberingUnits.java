@@ -37,13 +37,21 @@ public class NumberingUnits {
 
     /** Whether this brand has a GS1 company prefix. */
     public boolean isPossible() {
-        return prefix().isPresent();
+        return prefix(user.required().organisation()).isPresent();
     }
 
     /** The next number that no unit has; it is not given out again. Empty without a prefix, or when all numbers are used. */
     public Optional<Sscc> next() {
-        OrganisationId self = user.required().organisation();
-        return prefix().flatMap(prefix -> databases.of(self, session -> next(session, prefix)));
+        return nextOf(user.required().organisation());
+    }
+
+    /** The same from the prefix of a brand for which this organisation packs. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+    public Optional<Sscc> nextOf(OrganisationId brand) {
+        return organisations
+                .findParty(user.required().organisation(), brand)
+                .flatMap(party -> prefix(brand))
+                .flatMap(prefix -> databases.of(brand, session -> next(session, prefix)));
     }
 
     private static Optional<Sscc> next(Session session, String prefix) {
@@ -72,9 +80,9 @@ public class NumberingUnits {
     }
 
     /** The shortest prefix, because it leaves the most serial numbers. */
-    private Optional<String> prefix() {
+    private Optional<String> prefix(OrganisationId owner) {
         return organisations
-                .find(user.required().organisation())
+                .find(owner)
                 .flatMap(brand -> Arrays.stream(brand.prefixes().split(" "))
                         .filter(prefix -> !prefix.isBlank())
                         .min(Comparator.comparingInt(String::length)));

@@ -29,6 +29,10 @@ public enum Obstacle {
     RECALLED,
     /** Their receiver reported them as damaged. */
     DAMAGED,
+    /** Their assembly has begun, and parts are missing. */
+    INCOMPLETE,
+    /** They were made at the assembly bench and are not checked yet. */
+    UNCHECKED,
     /** Only some items of a unit are named. */
     TORN;
 

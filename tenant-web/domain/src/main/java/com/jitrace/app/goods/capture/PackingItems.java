@@ -82,7 +82,7 @@ public class PackingItems {
      * @param unit id or known SSCC of an existing unit; empty for a new one
      * @param sscc the number on a new unit's label, if it has one; only its commitment reaches the chain
      */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Packed pack(Selection contents, Optional<String> unit, Optional<String> sscc, Optional<PlaceInput> where) {
         return write(contents, new Target(PACK, unit, sscc, false), where);
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Finds the item of a code and opens its commitment. Only batches on the chain are considered. */
@@ -125,6 +126,12 @@ public class CodeLookup {
         BatchCodes derived = derive(session, brand, batch);
         return java.util.stream.IntStream.rangeClosed(first, Math.min(last, batch.count() - 1))
                 .mapToObj(derived::code)
+                .toList();
+    }
+
+    /** The codes of these items of such a batch, in their order. */
+    public List<Code> codes(Session session, OrganisationId brand, String ref, IntStream indexes) {
+        return indexes.mapToObj(derive(session, brand, session.find(CodeBatch.class, ref))::code)
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.pdfbox.io.IOUtils;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -47,6 +48,17 @@ final class LabelSheets implements Closeable {
 
     /** Adds a page with at most {@link #LABELS_PER_PAGE} labels. */
     void addPage(String gtin, List<String> codes, UnaryOperator<String> link) throws IOException {
+        addPage(
+                codes,
+                link,
+                code -> List.of(
+                        "(01)" + gtin,
+                        "(21)" + code.substring(0, FIRST_LINE_SYMBOLS),
+                        code.substring(FIRST_LINE_SYMBOLS)));
+    }
+
+    /** The same for labels of any kind, with the text in their symbol and the lines beside it. */
+    <T> void addPage(List<T> codes, Function<T, String> link, Function<T, List<String>> lines) throws IOException {
         PDPage page = new PDPage(PDRectangle.A4);
         document.addPage(page);
         try (PDPageContentStream ink = new PDPageContentStream(document, page)) {
@@ -56,20 +68,19 @@ final class LabelSheets implements Closeable {
                 ink.saveGraphicsState();
                 ink.transform(
                         Matrix.getTranslateInstance(i % COLUMNS * WIDTH_MM + MARGIN_MM, -row * HEIGHT_MM - MARGIN_MM));
-                write(ink, gtin, codes.get(i));
+                write(ink, lines.apply(codes.get(i)));
                 draw(ink, Label.modules(link.apply(codes.get(i))));
                 ink.restoreGraphicsState();
             }
         }
     }
 
-    private void write(PDPageContentStream ink, String gtin, String code) throws IOException {
+    private void write(PDPageContentStream ink, List<String> lines) throws IOException {
         ink.beginText();
         ink.setFont(font, LETTER_MM);
         ink.setLeading(GAP_MM);
         ink.newLineAtOffset(CODE_MM + GAP_MM, -CODE_MM / 2 + LETTER_MM);
-        for (String line : List.of(
-                "(01)" + gtin, "(21)" + code.substring(0, FIRST_LINE_SYMBOLS), code.substring(FIRST_LINE_SYMBOLS))) {
+        for (String line : lines) {
             ink.showText(line);
             ink.newLine();
         }

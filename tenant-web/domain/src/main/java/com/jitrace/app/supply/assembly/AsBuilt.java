@@ -95,6 +95,14 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
                 lines, Stream.concat(troubles.stream(), more.stream()).toList());
     }
 
+    AsBuilt without(String code) {
+        return new AsBuilt(
+                lines,
+                troubles.stream()
+                        .filter(trouble -> !trouble.code().equals(code))
+                        .toList());
+    }
+
     private static long room(Bill bill, AssemblySnapshot bench, Map<String, Long> added, String product) {
         long wanted = bill.lines().stream()
                 .filter(line -> line.part().equals(product))

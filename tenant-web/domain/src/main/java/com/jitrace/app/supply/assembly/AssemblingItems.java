@@ -12,15 +12,23 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.supply.receiving.Holds;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.hibernate.Session;
 
 /**
  * Builds parts into items, takes them out, counts them into stock and scraps them. Parts that do not fit the bill of material or that this
@@ -58,6 +66,15 @@ public class AssemblingItems {
     @Inject
     private Catalogue catalogue;
 
+    @Inject
+    private LotPicker picker;
+
+    @Inject
+    private Organisations organisations;
+
+    @Inject
+    private Clock clock;
+
     private final Databases databases;
     private final AssemblyRecorder building;
     private final CurrentUser user;
@@ -74,13 +91,46 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return new AsBuilt(List.of(), List.of(new Trouble("", "capture.too-many-items")));
         }
-        return compare(building.look(scanned.item(), scanned.parts(), scanned.counted()), whole);
+        LotPicker.Picked picked = picked(scanned, (session, brand) -> picker.fromStock(session, brand, scanned));
+        return compare(look(picked), picked, whole);
     }
 
-    private AsBuilt compare(AssemblySnapshot bench, boolean whole) {
+    private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Party, LotPicker.Picked> pick) {
+        OrganisationId self = user.required().organisation();
+        return (scanned.counted().isEmpty() ? Optional.<Party>empty() : organisations.findParty(self, self))
+                .map(brand -> databases.of(self, session -> pick.apply(session, brand)))
+                .orElseGet(() -> new LotPicker.Picked(scanned, Set.of(), List.of()));
+    }
+
+    private AssemblySnapshot look(LotPicker.Picked picked) {
+        return building.look(
+                picked.scanned().item(),
+                picked.scanned().parts(),
+                picked.scanned().counted());
+    }
+
+    private AsBuilt compare(AssemblySnapshot bench, LotPicker.Picked picked, boolean whole) {
         return bench.item()
-                .map(item -> AsBuilt.of(bill(item), bench, whole).and(heldBack(bench)))
+                .map(item -> {
+                    Bill bill = bill(item);
+                    List<Trouble> byCode = bill.lines().stream()
+                            .filter(line -> line.tracing() == Tracing.PIECE
+                                    && picked.products().contains(line.part()))
+                            .map(line -> new Trouble(line.part(), "assembly.not-counted"))
+                            .toList();
+                    AsBuilt built = AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole)
+                            .and(byCode)
+                            .and(picked.troubles())
+                            .and(heldBack(bench));
+                    return isMadeNow(item) ? built.without("assembly.item-not-commissioned") : built;
+                })
                 .orElseGet(() -> new AsBuilt(List.of(), bench.troubles()));
+    }
+
+    /** A brand's own item is recorded as made with its first parts. */
+    private boolean isMadeNow(AssemblySnapshot.Piece item) {
+        return item.state().status().equals(ItemState.ISSUED)
+                && item.brand().equals(user.required().organisation());
     }
 
     /** Parts and lots that this organisation holds back because of their quality. */
@@ -115,10 +165,19 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return refused(new Trouble("", "capture.too-many-items"));
         }
-        AssemblySnapshot bench = building.look(scanned.item(), scanned.parts(), scanned.counted());
-        AsBuilt built = compare(bench, whole);
+        LotPicker.Picked picked = picked(scanned, (session, brand) -> picker.fromStock(session, brand, scanned));
+        AssemblySnapshot bench = look(picked);
+        AsBuilt built = compare(bench, picked, whole);
         return built.troubles().isEmpty() && bench.item().isPresent()
-                ? building.assemble(work(bench), where)
+                ? building.assemble(
+                        work(
+                                bench,
+                                step(
+                                        BenchStep.Kind.MADE,
+                                        "",
+                                        bench.item().filter(this::isMadeNow).stream()
+                                                .toList())),
+                        where)
                 : new Recorded.NotRecorded(built.troubles());
     }
 
@@ -127,8 +186,17 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return refused(new Trouble("", "capture.too-many-items"));
         }
-        AssemblySnapshot bench = building.look(scanned.item(), scanned.parts(), scanned.counted());
+        AssemblySnapshot alone = building.look(scanned.item(), List.of(), List.of());
+        if (alone.item().isEmpty()) {
+            return new Recorded.NotRecorded(alone.troubles());
+        }
+        LotPicker.Picked picked = picked(
+                scanned,
+                (session, brand) ->
+                        picker.fromItem(session, brand, scanned, alone.item().get()));
+        AssemblySnapshot bench = look(picked);
         List<Trouble> troubles = new ArrayList<>(bench.troubles());
+        troubles.addAll(picked.troubles());
         bench.item()
                 .filter(item -> !item.held() || !item.state().status().equals(ItemState.RELEASED))
                 .ifPresent(item -> troubles.add(new Trouble(item.code(), "assembly.item-not-here")));
@@ -139,20 +207,38 @@ public class AssemblingItems {
             troubles.add(new Trouble("", "assembly.no-parts"));
         }
         return troubles.isEmpty() && bench.item().isPresent()
-                ? building.disassemble(work(bench), where)
+                ? building.disassemble(
+                        work(
+                                bench,
+                                step(
+                                        BenchStep.Kind.REWORKED,
+                                        "",
+                                        bench.item().stream().toList())),
+                        where)
                 : new Recorded.NotRecorded(troubles);
     }
 
-    private static AssemblyRecorder.Work work(AssemblySnapshot bench) {
+    private Consumer<Session> step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
+        BenchStep step = new BenchStep(kind, words.strip(), user.required().displayName(), clock.millis());
+        return session -> items.forEach(item -> step.keep(session, item));
+    }
+
+    private static AssemblyRecorder.Work work(AssemblySnapshot bench, Consumer<Session> alongside) {
         List<AssemblyRecorder.Amount> counted = bench.counted().stream()
                 .map(some -> new AssemblyRecorder.Amount(some.lot(), some.quantity()))
                 .toList();
-        return new AssemblyRecorder.Work(bench.item().orElseThrow(), bench.parts(), counted);
+        return new AssemblyRecorder.Work(bench.item().orElseThrow(), bench.parts(), counted, alongside);
     }
 
-    /** Records that items were scrapped; this is final. */
-    public Recorded scrap(List<String> codes, Optional<PlaceInput> where) {
-        return building.scrap(new Selection.Codes(codes), where);
+    /** Records that items were scrapped, with a reason of up to 300 characters; this is final. */
+    public Recorded scrap(List<String> codes, String reason, Optional<PlaceInput> where) {
+        if (reason.length() > BenchStep.WORDS_CHARACTERS_MAX) {
+            return refused(new Trouble("", "receiving.words"));
+        }
+        List<AssemblySnapshot.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
+                ? List.of()
+                : building.look("", codes, List.of()).parts();
+        return building.scrap(new Selection.Codes(codes), where, step(BenchStep.Kind.SCRAPPED, reason, items));
     }
 
     /** Records counted pieces of a lot of an own product, named by its printed label: they come into stock, go out, or are handed over. */

@@ -68,4 +68,16 @@ public record Bill(String product, int version, List<Line> lines) {
         }
         return Optional.empty();
     }
+
+    /** The same bill for a bench on which the lots of these part numbers lie as codes. */
+    Bill withCodesFor(Set<String> parts) {
+        return new Bill(
+                product,
+                version,
+                lines.stream()
+                        .map(line -> line.tracing() == Tracing.LOT && parts.contains(line.part())
+                                ? new Line(line.part(), line.quantity(), Tracing.PIECE, line.shown())
+                                : line)
+                        .toList());
+    }
 }

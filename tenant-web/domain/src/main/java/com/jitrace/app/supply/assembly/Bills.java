@@ -28,7 +28,7 @@ record Bills(Session session) {
         return versions(product).stream().findFirst();
     }
 
-    private Bill bill(BillOfMaterial row) {
+    Bill bill(BillOfMaterial row) {
         List<Bill.Line> lines = session
                 .createQuery("from BillLine l where l.id.billId = :bill order by l.id.partId", BillLine.class)
                 .setParameter("bill", row.id())

@@ -49,6 +49,9 @@ public class Allotting {
     private QuotaReservation reserving;
 
     @Inject
+    private Customers customers;
+
+    @Inject
     private Clock clock;
 
     @Inject
@@ -70,10 +73,18 @@ public class Allotting {
             return new NotGranted("part.allot-count", String.format("%,d", CODES_MAX));
         }
         SignedIn who = user.required();
-        return databases.of(who.organisation(), session -> {
+        Outcome outcome = databases.of(who.organisation(), session -> {
             reserving.alone(session);
             return grant(session, who, new Wish(party, product, codes));
         });
+        if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
+            customers.tellSupplier(
+                    party,
+                    "part.granted",
+                    catalogue.find(who.organisation(), product).orElseThrow().name(),
+                    "/console/supplies.xhtml");
+        }
+        return outcome;
     }
 
     private record Wish(String party, String product, long codes) {}

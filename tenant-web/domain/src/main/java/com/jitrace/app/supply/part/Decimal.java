@@ -21,4 +21,10 @@ final class Decimal {
         }
         return text;
     }
+
+    /** A number with a decimal comma in the form that is stored; any other text unchanged. */
+    static String withPoint(String typed) {
+        String pointed = typed.replace(',', '.');
+        return FORM.matcher(pointed).matches() ? pointed : typed;
+    }
 }

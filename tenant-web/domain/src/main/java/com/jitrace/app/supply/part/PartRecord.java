@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A maker's record of one part or one lot (docs/spec/documents.md). The chain has a salted commitment to it. Each confidential value is replaced by
@@ -17,11 +19,21 @@ import java.util.function.Supplier;
  * @param product id of the part number, 32 hex digits
  * @param specification hash of the specification's version, 64 hex digits
  * @param serial the maker's own number of the piece or of the lot, up to 80 characters, may be ""
+ * @param lot the maker's number of the lot that the piece belongs to, up to 80 characters, may be ""
  * @param certificate SHA-256 of the certificate of conformity, or ""
  */
 public record PartRecord(
-        String subject, String product, String specification, String serial, String certificate, Measured measured) {
+        String subject,
+        String product,
+        String specification,
+        String serial,
+        String lot,
+        String certificate,
+        Measured measured) {
     public static final int SERIAL_CHARACTERS_MAX = 80;
+
+    private static final Pattern SUBJECT = Pattern.compile("[0-9A-Z]{5}/[0-9]{1,8}(-[0-9]{1,8})?");
+    private static final Pattern PRODUCT = Pattern.compile("[0-9a-f]{32}");
 
     /** The opening of a sealed value. */
     public record Seal(String name, Opening opening) {}
@@ -45,15 +57,18 @@ public record PartRecord(
     }
 
     public PartRecord {
-        if (!subject.matches("[0-9A-Z]{5}/[0-9]{1,8}(-[0-9]{1,8})?")) {
+        if (!SUBJECT.matcher(subject).matches()) {
             throw new IllegalArgumentException("not the items of a record: " + subject);
         }
-        if (!product.matches("[0-9a-f]{32}") || !SpecificationDocument.isHash(specification)) {
+        if (!PRODUCT.matcher(product).matches() || !SpecificationDocument.isHash(specification)) {
             throw new IllegalArgumentException("not a part number and its specification: " + product);
         }
         if (serial.length() > SERIAL_CHARACTERS_MAX) {
             throw new IllegalArgumentException(
                     "a serial has up to " + SERIAL_CHARACTERS_MAX + " characters: " + serial);
+        }
+        if (lot.length() > SERIAL_CHARACTERS_MAX) {
+            throw new IllegalArgumentException("a lot has up to " + SERIAL_CHARACTERS_MAX + " characters: " + lot);
         }
         if (!certificate.isEmpty() && !SpecificationDocument.isHash(certificate)) {
             throw new IllegalArgumentException("a certificate is named by its SHA-256: " + certificate);
@@ -103,6 +118,7 @@ public record PartRecord(
         }
         CanonicalJson content = CanonicalJson.EMPTY
                 .with("certificate", certificate)
+                .withText("lot", Optional.of(lot).filter(text -> !text.isEmpty()))
                 .with("product", product)
                 .with("serial", serial)
                 .with("specification", specification)
@@ -153,6 +169,7 @@ public record PartRecord(
                 content.text("product"),
                 content.text("specification"),
                 content.text("serial"),
+                content.optionalText("lot").orElse(""),
                 content.text("certificate"),
                 new Measured(values));
         return new Read(record, sealed);

@@ -91,20 +91,21 @@ public final class Parts {
                 .list();
     }
 
-    /** The records with this serial or lot number, of any maker; at most 2,000. */
+    /** The records with this serial or lot number, of any maker. There is no limit, because a recall must reach the whole lot. */
     public List<StoredRecord> numbered(String serial) {
         return serial.isEmpty()
                 ? List.of()
                 : session
                         .createQuery(
-                                "from StoredRecord r where r.serial = :serial order by r.ref, r.firstIndex",
+                                "from StoredRecord r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
                                 StoredRecord.class)
                         .setParameter("serial", serial)
-                        .setMaxResults(ROWS_MAX)
+                        .setReadOnly(true)
                         .list()
                         .stream()
                         // the database ignores upper and lower case and trailing blanks when it compares
-                        .filter(record -> record.serial().equals(serial))
+                        .filter(record ->
+                                record.serial().equals(serial) || record.lot().equals(serial))
                         .toList();
     }
 

@@ -28,7 +28,8 @@ public class ReadingRecords {
             PartRecord.Read read,
             Opening opening,
             boolean own,
-            Optional<SpecificationComparison> comparison) {}
+            Optional<SpecificationComparison> comparison,
+            List<SpecificationDocument> drawings) {}
 
     private final Databases databases;
     private final CurrentUser user;
@@ -67,10 +68,16 @@ public class ReadingRecords {
 
     private static Row row(Parts parts, StoredRecord stored) {
         PartRecord.Read read = parts.read(stored);
-        Optional<SpecificationComparison> comparison = parts.specification(
+        Optional<Specification> madeBy = parts.specification(
                         stored.productId(), read.record().specification())
-                .map(version -> version.specification().compare(read.record().measured()));
-        return new Row(stored, read, stored.opening(), stored.outboxId() > 0, comparison);
+                .map(SpecificationVersion::specification);
+        return new Row(
+                stored,
+                read,
+                stored.opening(),
+                stored.outboxId() > 0,
+                madeBy.map(wanted -> wanted.compare(read.record().measured())),
+                madeBy.map(Specification::attachments).orElse(List.of()));
     }
 
     static boolean refused(Session session, StoredRecord stored) {

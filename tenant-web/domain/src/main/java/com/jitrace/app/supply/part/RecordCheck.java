@@ -2,6 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.supply.part.RecordFault.Kind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +43,24 @@ final class RecordCheck {
         this.row = row;
     }
 
+    /** A value named "lot" is the number of the lot, unless the specification has a characteristic of that name. */
     Result check(String subject, Typed typed) {
+        Map<String, Cell> values = new LinkedHashMap<>(typed.values());
+        String lot = values.keySet().stream()
+                .filter(name ->
+                        name.equalsIgnoreCase("lot") && characteristic(name).isEmpty())
+                .findFirst()
+                .map(values::remove)
+                .map(Cell::text)
+                .orElse("");
+        return check(subject, new Typed(typed.serial(), typed.certificate(), values), lot.strip());
+    }
+
+    Result check(String subject, Typed typed, String lot) {
         Measured measured = measured(typed.values());
+        if (lot.length() > PartRecord.SERIAL_CHARACTERS_MAX) {
+            fault("lot", lot, Kind.SERIAL_LONG);
+        }
         if (typed.serial().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
             fault("serial", typed.serial(), Kind.SERIAL_LONG);
         }
@@ -54,8 +71,8 @@ final class RecordCheck {
         specification.compare(measured).deviations().forEach(one -> faults.add(RecordFault.of(row, one)));
         return new Result(
                 writable
-                        ? Optional.of(
-                                new PartRecord(subject, product, hash, typed.serial(), typed.certificate(), measured))
+                        ? Optional.of(new PartRecord(
+                                subject, product, hash, typed.serial(), lot, typed.certificate(), measured))
                         : Optional.empty(),
                 List.copyOf(faults));
     }
@@ -66,16 +83,20 @@ final class RecordCheck {
             if (cell.text().isBlank()) {
                 return;
             }
-            boolean known = specification.characteristics().stream()
-                    .anyMatch(one -> one.name().equals(name));
+            Optional<Characteristic> known = characteristic(name);
             boolean readable = cell.text().length() <= Measured.Value.CHARACTERS_MAX
                     && (cell.unit().isEmpty() || Characteristic.isUnit(cell.unit()));
-            if (!known) {
+            if (known.isEmpty()) {
                 fault(name, cell.text(), Kind.UNKNOWN_CHARACTERISTIC);
             } else if (!readable) {
                 fault(name, cell.text(), Kind.VALUE_FORM);
             } else {
-                values.put(name, new Measured.Value(cell.text().strip(), cell.unit()));
+                String text = cell.text().strip();
+                values.put(
+                        name,
+                        new Measured.Value(
+                                known.get().target() instanceof NominalValue.Number ? Decimal.withPoint(text) : text,
+                                cell.unit()));
             }
         });
         return new Measured(values);
@@ -83,5 +104,11 @@ final class RecordCheck {
 
     private void fault(String subject, String value, Kind kind) {
         faults.add(new RecordFault(row, subject, value, kind, ""));
+    }
+
+    private Optional<Characteristic> characteristic(String name) {
+        return specification.characteristics().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst();
     }
 }

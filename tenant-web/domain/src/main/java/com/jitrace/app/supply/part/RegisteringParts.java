@@ -2,6 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.capture.Commissioning;
 import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
@@ -9,13 +10,16 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.RecordFault.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Registers a part or a lot of parts: commissions it on the chain under its code, with the commitment of its record. A part that deviates from the
@@ -30,9 +34,10 @@ public class RegisteringParts {
      * @param code of the piece, or of the first piece of a lot
      * @param pieces number of pieces, in the order of the list of codes; more than one for a lot only
      * @param serial the maker's number of the piece or lot
+     * @param lot the maker's number of the lot, or ""
      * @param certificate SHA-256 of the certificate of conformity, or ""
      */
-    public record Made(String code, int pieces, String serial, String certificate, Measured measured) {}
+    public record Made(String code, int pieces, String serial, String lot, String certificate, Measured measured) {}
 
     public sealed interface Outcome permits Registered, NotRegistered {}
 
@@ -95,7 +100,8 @@ public class RegisteringParts {
         }
         String subject =
                 item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
-        RecordCheck.Result result = new RecordCheck(assignment.get(), 0).check(subject, typed(made));
+        RecordCheck.Result result = new RecordCheck(assignment.get(), 0)
+                .check(subject, typed(made), made.lot().strip());
         boolean refuse =
                 result.faults().stream().anyMatch(fault -> !fault.kind().isDeviation() || !withDeviations);
         return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
@@ -129,5 +135,17 @@ public class RegisteringParts {
 
     private static NotRegistered refused(String value, Kind kind) {
         return new NotRegistered(List.of(new RecordFault(0, "", value, kind, "")));
+    }
+
+    /** The index of the first of these parts of which this organisation has no record. */
+    public OptionalInt firstUnregistered(Selection.Range parts) {
+        List<WritingRecords.Span> known = databases.of(
+                user.required().organisation(),
+                session -> WritingRecords.registered(
+                        session, new WritingRecords.Span(Sql.ascii(parts.ref()), parts.first(), parts.last())));
+        BitSet registered = new BitSet();
+        known.forEach(span -> registered.set(span.first(), span.last() + 1));
+        int missing = registered.nextClearBit(Math.max(0, parts.first()));
+        return missing <= parts.last() ? OptionalInt.of(missing) : OptionalInt.empty();
     }
 }

@@ -69,7 +69,7 @@ public final class SpecificationText {
     }
 
     private static BigDecimal decimal(String text) {
-        return Decimal.read(text.startsWith("+") ? text.substring(1) : text)
+        return Decimal.read(Decimal.withPoint(text.startsWith("+") ? text.substring(1) : text))
                 .orElseThrow(() -> new IllegalArgumentException("not a decimal: " + text));
     }
 

@@ -21,6 +21,7 @@ public class StoredRecord {
     private String productId;
     private String authorParty;
     private String serial;
+    private String lot;
     private byte[] salt;
     private String content;
     private long outboxId;
@@ -38,6 +39,7 @@ public class StoredRecord {
         this.productId = record.product();
         this.authorParty = authorParty;
         this.serial = record.serial();
+        this.lot = record.lot();
         this.salt = committed.opening().salt();
         this.content = committed.content().toString();
         this.outboxId = outboxId;
@@ -55,6 +57,7 @@ public class StoredRecord {
         copy.productId = productId;
         copy.authorParty = authorParty;
         copy.serial = serial;
+        copy.lot = lot;
         copy.salt = salt.clone();
         copy.content = content;
         copy.writtenAt = writtenAt;
@@ -97,6 +100,11 @@ public class StoredRecord {
 
     public String serial() {
         return serial;
+    }
+
+    /** The maker's number of the lot, or "". */
+    public String lot() {
+        return lot;
     }
 
     /** Row of this organisation's outbox; 0 when another organisation wrote the record. */

@@ -82,7 +82,7 @@ class WritingRecords {
         return known;
     }
 
-    private static List<Span> registered(Session session, Span within) {
+    static List<Span> registered(Session session, Span within) {
         return session
                 .createQuery(
                         "select r.firstIndex, r.lastIndex from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -71,6 +72,24 @@ public class DecidedScans {
                                 .stream()
                                 .map(scan -> view(session, scan))
                                 .toList()));
+    }
+
+    /** The decisions about a part and about the units in which it was shipped, oldest first. */
+    public List<GateScan> about(String ref, int index) {
+        return databases.of(
+                user.required().organisation(),
+                session -> Sql.of(
+                                "SELECT id, decided_at, place FROM receiving_scan WHERE ref = ? AND item_index = ? UNION SELECT id, decided_at, place FROM receiving_scan WHERE unit_id IN"
+                                        + " (SELECT via_unit FROM rm_event WHERE ref = ? AND act = 'ship' AND ? BETWEEN first_index AND last_index) ORDER BY decided_at, place LIMIT ?",
+                                ref,
+                                index,
+                                ref,
+                                index,
+                                ROWS_MAX)
+                        .texts(session)
+                        .stream()
+                        .map(id -> session.find(GateScan.class, id))
+                        .toList());
     }
 
     public Optional<View> find(String scan) {

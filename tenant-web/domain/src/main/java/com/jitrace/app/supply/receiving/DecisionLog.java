@@ -2,11 +2,14 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Observe;
 import com.jitrace.chain.entry.Place;
 import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Ship;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,15 +30,16 @@ class DecisionLog {
     /** The same refusal of the same part is sent to the chain at most once in this time; every decision is stored here. */
     private static final long OBSERVED_AGAIN_MILLIS = 600_000;
 
-    /** A decision to be stored. */
+    /** A decision to be stored, with the parts as it leaves them. */
     record Entry(
             DecisionRecord.Scan scan,
             Optional<? extends GateArrival> arrival,
             GateDecision decision,
+            List<KnownPart> parts,
             String words,
             String overrules) {
-        Entry(DecisionRecord.Scan scan, Optional<? extends GateArrival> arrival, GateDecision decision) {
-            this(scan, arrival, decision, "", "");
+        boolean is(Reason reason) {
+            return decision.reasons().contains(reason);
         }
     }
 
@@ -80,26 +84,57 @@ class DecisionLog {
                     session,
                     who.organisation(),
                     brandParty,
-                    entry.decision().isAccepted() ? "receive" : "observe",
+                    subject(entry),
                     who,
-                    statements(entry.arrival().get(), entry.decision(), details));
+                    statements(entry, brandParty, details));
         }
         GateScan scan = new GateScan(verdict, doc, row);
         session.persist(scan);
         gate.decided(doc);
+        new GateMemory(session).keep(scan, entry.parts());
         return scan;
     }
 
-    private static List<? extends Statement> statements(GateArrival arrival, GateDecision decision, Details details) {
-        return decision.isAccepted()
-                ? List.of(new Receive(arrival.goods(), details))
-                : decision.reasons().stream()
-                        .map(reason -> new Observe(arrival.goods(), reason.onChain(), details))
-                        .toList();
+    /** The scan of a decision that a person takes about something that was scanned before. */
+    DecisionRecord.Scan later(String seen, String measured) {
+        return new DecisionRecord.Scan(OrganisationId.random(chance).value(), seen, measured, clock.millis());
+    }
+
+    private static String subject(Entry entry) {
+        if (entry.is(Reason.SENT_BACK)) {
+            return "ship";
+        }
+        return entry.decision().isAccepted() || entry.is(Reason.OPENED) ? "receive" : "observe";
+    }
+
+    /**
+     * The chain has no refusal of a shipment, and receives a unit only as a whole. So goods that go back are received and shipped in one batch, and
+     * parts that stay at the gate when their unit is opened are shipped to this organisation itself: at no block are they in its stock.
+     */
+    private static List<? extends Statement> statements(Entry entry, String brandParty, Details details) {
+        Goods goods = entry.arrival().orElseThrow().goods();
+        Receive receipt = new Receive(goods, details);
+        if (entry.is(Reason.SENT_BACK)) {
+            KnownPart first = entry.parts().getFirst();
+            return first.isArriving()
+                    ? List.of(receipt, new Ship(goods, first.sender(), details))
+                    : List.of(new Ship(KnownPart.goods(entry.parts()), first.sender(), details));
+        }
+        if (entry.decision().isAccepted() || entry.is(Reason.OPENED)) {
+            List<KnownPart> staying = entry.parts().stream()
+                    .filter(part -> part.standing().state() != PartState.IN)
+                    .toList();
+            return staying.isEmpty()
+                    ? List.of(receipt)
+                    : List.of(receipt, new Ship(KnownPart.goods(staying), brandParty, details));
+        }
+        return entry.decision().reasons().stream()
+                .map(reason -> new Observe(goods, reason.onChain(), details))
+                .toList();
     }
 
     private static boolean isObserved(Session session, DecisionRecord verdict, GateArrival arrival) {
-        if (verdict.decision().isAccepted()) {
+        if (verdict.decision().moves()) {
             return false;
         }
         Query<Long> same = session.createQuery(
@@ -124,12 +159,16 @@ class DecisionLog {
         return same.getSingleResult() > 0;
     }
 
-    /** The gate, locked until this transaction ends; empty when there is no such gate or it is closed. */
+    /** Locks all gates until this transaction ends, so that no two decide about one part at once. It must come before the first plain read. */
+    static void lock(Session session) {
+        Sql.of("SELECT id FROM receiving_gate ORDER BY id FOR UPDATE").texts(session);
+    }
+
+    /** The gate, under {@link #lock}; empty when there is no such gate or it is closed. */
     static Optional<ReceivingGate> hold(Session session, String gate) {
+        lock(session);
         return gate.matches("[0-9a-f]{32}")
-                ? Optional.ofNullable(session.find(
-                                ReceivingGate.class, gate, jakarta.persistence.LockModeType.PESSIMISTIC_WRITE))
-                        .filter(found -> !found.isClosed())
+                ? Optional.ofNullable(session.find(ReceivingGate.class, gate)).filter(found -> !found.isClosed())
                 : Optional.empty();
     }
 }

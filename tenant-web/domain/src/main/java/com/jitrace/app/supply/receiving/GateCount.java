@@ -26,10 +26,6 @@ public class GateCount {
         this.id = id;
     }
 
-    String product() {
-        return id.productId();
-    }
-
     long judged() {
         return judged;
     }

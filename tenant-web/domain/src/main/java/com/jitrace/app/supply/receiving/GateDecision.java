@@ -63,6 +63,7 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
         if (known.warnings().held()) {
             reasons.add(Reason.ON_HOLD);
         }
+        reasons.addAll(known.warnings().lasting());
         return reasons;
     }
 
@@ -91,5 +92,27 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
     /** Whether a second person may accept the part; every reason must allow it. */
     boolean isOverridable() {
         return !reasons.isEmpty() && reasons.stream().allMatch(Reason::isOverridable);
+    }
+
+    /** A good part that a device put aside is not accepted yet, because it still lies among the bad ones. */
+    GateDecision after(ScanRequest.Offline offline) {
+        return switch (offline) {
+            case NOTHING -> this;
+            case LET_IN -> afterAcceptingOffline();
+            case PUT_ASIDE -> isAccepted() ? and(List.of(Reason.TO_FETCH)) : this;
+        };
+    }
+
+    /** Where it leaves the part. */
+    PartState state() {
+        if (isAccepted()) {
+            return PartState.IN;
+        }
+        return reasons.contains(Reason.TO_FETCH) ? PartState.FETCH : PartState.ASIDE;
+    }
+
+    /** Whether its entries on the chain change custody. */
+    boolean moves() {
+        return isAccepted() || reasons.contains(Reason.OPENED) || reasons.contains(Reason.SENT_BACK);
     }
 }

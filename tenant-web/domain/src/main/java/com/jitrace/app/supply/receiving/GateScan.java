@@ -24,6 +24,8 @@ public class GateScan {
     /** Most stored characters of the scanned text. */
     static final int SEEN_CHARACTERS_MAX = 200;
 
+    private static final String LIST_FORM = "Array[values=";
+
     @Id
     private String id;
 
@@ -135,7 +137,8 @@ public class GateScan {
         return reasons(reasons);
     }
 
-    static List<Reason> reasons(String reasons) {
+    /** Reads names that are divided by spaces. */
+    public static List<Reason> reasons(String reasons) {
         return reasons.isEmpty()
                 ? List.of()
                 : Arrays.stream(reasons.split(" ")).map(Reason::valueOf).toList();
@@ -152,7 +155,14 @@ public class GateScan {
 
     /** The measurements as JSON, or "". */
     public String measured() {
-        return measured;
+        return asJson(measured);
+    }
+
+    /** Older rows have the objects in the text form of a Java list; they cannot be rewritten, because their hash is on the chain. */
+    static String asJson(String stored) {
+        return stored.startsWith(LIST_FORM)
+                ? stored.substring(LIST_FORM.length(), stored.length() - 1).replace("}, {\"name\":", "},{\"name\":")
+                : stored;
     }
 
     /** Id of the decision that this one overruled, or "". */
@@ -216,5 +226,17 @@ public class GateScan {
                         .with("unit", unit.id())
                         .with("unitParts", unit.parts()))
                 .orElse(document);
+    }
+
+    /** The measurements like "length 10.2 mm", by name. */
+    public List<String> measuredValues() {
+        if (measured.isEmpty()) {
+            return List.of();
+        }
+        return Finding.objects(measured())
+                .map(one -> (one.text("name") + " " + one.text("value") + " "
+                                + (one.text("unit").equals("1") ? "" : one.text("unit")))
+                        .strip())
+                .toList();
     }
 }

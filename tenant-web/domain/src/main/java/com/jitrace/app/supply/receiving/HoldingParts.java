@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -56,13 +57,26 @@ public class HoldingParts {
     /** Lifts a hold; false when there is no such hold in force, or when the same user placed it. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean lift(String id) {
+        return lift(id, "");
+    }
+
+    /** The same with the reason, of up to 300 characters. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean lift(String id, String words) {
+        if (words.length() > REASON_CHARACTERS_MAX) {
+            return false;
+        }
         SignedIn who = user.required();
         return databases.of(who.organisation(), session -> {
-            PartHold hold = session.find(PartHold.class, id, jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
+            DecisionLog.lock(session);
+            PartHold hold =
+                    session.find(PartHold.class, Sql.ascii(id), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
             if (hold == null || !hold.isInForce() || hold.placedBy().equals(who.accountId())) {
                 return false;
             }
-            hold.lift(who, clock.millis());
+            hold.lift(who, words, clock.millis());
+            session.flush();
+            new GateMemory(session).lifted(hold.target());
             return true;
         });
     }
@@ -71,5 +85,20 @@ public class HoldingParts {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<PartHold> inForce() {
         return databases.of(user.required().organisation(), session -> new Holds(session).inForce());
+    }
+
+    /** Every hold on this item or on its lot ("" = none), lifted or not. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<PartHold> everOn(String lot, String ref, int index) {
+        return databases.of(
+                user.required().organisation(),
+                session -> session.createQuery(
+                                "from PartHold h where h.target in (:lot, :ref) and :index between h.firstIndex and h.lastIndex order by h.placedAt",
+                                PartHold.class)
+                        .setParameter("lot", lot)
+                        .setParameter("ref", ref)
+                        .setParameter("index", index)
+                        .setMaxResults(Holds.ROWS_MAX)
+                        .list());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import org.hibernate.Session;
 
@@ -28,5 +29,15 @@ public record Holds(Session session) {
                         "from PartHold h where h.liftedAt = 0 order by h.placedAt desc, h.id", PartHold.class)
                 .setMaxResults(ROWS_MAX)
                 .list();
+    }
+
+    /** What is held of this batch, and every held lot; without a limit, because a missed hold would let a part in. */
+    List<PartHold.Target> targets(String ref) {
+        return Sql.of(
+                        "SELECT scope, target, first_index, last_index FROM part_hold WHERE lifted_at = 0 AND (scope = 'lot' OR target = ?)",
+                        ref)
+                .list(
+                        session,
+                        row -> new PartHold.Target(row.getString(1), row.getString(2), row.getInt(3), row.getInt(4)));
     }
 }

@@ -9,16 +9,13 @@ import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /**
@@ -46,12 +43,6 @@ public class OverridingDecisions implements Decidable {
     private final DecisionLog register;
     private final TwoPersons persons;
     private final CurrentUser user;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
 
     @Inject
     OverridingDecisions(
@@ -102,28 +93,17 @@ public class OverridingDecisions implements Decidable {
             return Optional.of("receiving.override-never");
         }
         PartItem item = scan.item().get();
-        if (isFollowed(session, scan, item)) {
+        KnownPart part = finding.now(session, self, item.ref(), item.index()).orElseThrow();
+        List<Reason> now =
+                part.decision(new GateParts(session).expectation(scan.gateId())).reasons();
+        if (part.standing().state() != PartState.ASIDE) {
             return Optional.of("receiving.override-old");
         }
-        GateDecision now =
-                GateDecision.of(finding.of(session, self, item), new GateParts(session).expectation(scan.gateId()));
-        Set<Reason> left = new HashSet<>(now.reasons());
-        left.removeIf(Reason::isOverridable);
-        return left.isEmpty() ? Optional.empty() : Optional.of("receiving.override-never");
-    }
-
-    /** Whether there is a later decision about the same part. */
-    private static boolean isFollowed(Session session, GateScan scan, PartItem item) {
-        return session.createQuery(
-                                "select count(s) from GateScan s where s.ref = :ref and s.itemIndex = :index"
-                                        + " and (s.decidedAt > :at or s.overrules = :id)",
-                                Long.class)
-                        .setParameter("ref", item.ref())
-                        .setParameter("index", item.index())
-                        .setParameter("at", scan.decidedAt())
-                        .setParameter("id", scan.id())
-                        .getSingleResult()
-                > 0;
+        if (!now.stream().allMatch(Reason::isOverridable)) {
+            return Optional.of("receiving.override-never");
+        }
+        // a further scan with the same answer leaves the request valid; a new reason does not
+        return scan.reasons().containsAll(now) ? Optional.empty() : Optional.of("receiving.override-old");
     }
 
     @Override
@@ -141,6 +121,7 @@ public class OverridingDecisions implements Decidable {
         CanonicalJson content = request.content();
         OwnParties self = new OwnParties(
                 decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
+        DecisionLog.lock(session);
         GateScan scan = session.find(GateScan.class, content.text("scan"));
         Optional<ReceivingGate> gate = DecisionLog.hold(session, scan.gateId());
         if (gate.isEmpty()) {
@@ -153,16 +134,18 @@ public class OverridingDecisions implements Decidable {
         if (trouble.isPresent()) {
             return new Hindered(trouble.get(), "");
         }
+        PartItem item = scan.item().orElseThrow();
+        KnownPart part = finding.now(session, self, item.ref(), item.index()).orElseThrow();
         GateScan entered = register.enter(
                 session,
                 gate.get(),
                 self.brandParty(),
                 decider,
                 new DecisionLog.Entry(
-                        new DecisionRecord.Scan(
-                                OrganisationId.random(chance).value(), scan.seen(), scan.measured(), clock.millis()),
+                        register.later(scan.seen(), scan.measured()),
                         scan.item(),
                         GateDecision.because(List.of()),
+                        List.of(part.becomes(PartState.IN, List.of())),
                         content.text("words"),
                         scan.id()));
         return new Executed("submission:" + entered.outboxId());

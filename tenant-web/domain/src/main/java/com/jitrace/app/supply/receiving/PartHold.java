@@ -46,6 +46,8 @@ public class PartHold {
     private long placedAt;
     private long liftedAt;
     private @Nullable String liftedBy;
+    private String liftedByName = "";
+    private String liftedWords = "";
 
     @SuppressWarnings("NullAway.Init")
     protected PartHold() {}
@@ -90,7 +92,21 @@ public class PartHold {
         return liftedAt == 0;
     }
 
-    void lift(SignedIn by, long now) {
+    public long liftedAt() {
+        return liftedAt;
+    }
+
+    public String liftedByName() {
+        return liftedByName;
+    }
+
+    public String liftedWords() {
+        return liftedWords;
+    }
+
+    void lift(SignedIn by, String words, long now) {
+        liftedByName = by.displayName();
+        liftedWords = words;
         liftedAt = now;
         liftedBy = by.accountId();
     }

@@ -5,14 +5,11 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Puts an accepted part or unit aside later. The first decision stays; a further decision and holds on the parts are added. */
@@ -36,10 +33,7 @@ public class Quarantining {
     private final CurrentUser user;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
+    private UnitFinding units;
 
     @Inject
     Quarantining(
@@ -64,6 +58,7 @@ public class Quarantining {
         SignedIn who = user.required();
         OwnParties self = finding.self(who.organisation());
         return databases.of(who.organisation(), session -> {
+            DecisionLog.lock(session);
             Optional<GateScan> found = Optional.ofNullable(session.find(GateScan.class, scan));
             Optional<ReceivingGate> gate = found.flatMap(one -> DecisionLog.hold(session, one.gateId()));
             if (found.isEmpty() || gate.isEmpty()) {
@@ -82,10 +77,24 @@ public class Quarantining {
             return new NotDone("receiving.unpacked");
         }
         targets.forEach(target -> holding.hold(session, who, target, words));
+        List<KnownPart> parts = scan
+                .item()
+                .flatMap(item -> finding.now(session, self, item.ref(), item.index()))
+                .map(part -> List.of(part.loose()))
+                .or(() -> scan.unit()
+                        .flatMap(unit -> units.now(session, self, unit.id()))
+                        .map(KnownUnit::parts))
+                .orElse(List.of())
+                .stream()
+                .filter(part -> part.facts().where() == ScanFacts.Whereabouts.HERE)
+                .map(part -> part.becomes(PartState.ASIDE, List.of(Reason.PUT_ASIDE)))
+                .toList();
+        new OrderBooking(session).reopen(parts);
         DecisionLog.Entry entry = new DecisionLog.Entry(
-                new DecisionRecord.Scan(OrganisationId.random(chance).value(), scan.seen(), "", clock.millis()),
+                register.later(scan.seen(), ""),
                 scan.item().<GateArrival>map(item -> item).or(scan::unit),
                 GateDecision.because(List.of(Reason.PUT_ASIDE)),
+                parts,
                 words,
                 scan.id());
         return new Done(register.enter(session, gate, self.brandParty(), who, entry));

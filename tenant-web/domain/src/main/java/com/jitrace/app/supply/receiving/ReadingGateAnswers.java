@@ -16,21 +16,20 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
-/** Shows a supplier what its customers' gates decided about the parts whose codes it drew. Clerks' names, remarks and measurements stay there. */
+/** Shows a supplier what its customers' gates decided about the parts whose codes it drew. Clerks' names and remarks stay there. */
 @ApplicationScoped
 @Allowed(Role.SUPPLIER)
 public class ReadingGateAnswers {
     private static final int DAYS_MAX = 90;
 
-    /** A part counts with its last decision; a second scan of a part that is in says nothing about the part. */
+    /** Parts that only wait for the clerk are left out. */
     private static final String DECISIONS = """
-            SELECT p.name, s.ref, s.decision, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.decided_at)
-            FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
-            JOIN receiving_scan s ON s.ref = d.ref
-            WHERE a.party_id = ? AND s.decided_at > ? AND s.reasons NOT LIKE '%ALREADY_RECEIVED%' AND NOT EXISTS (
-              SELECT 1 FROM receiving_scan n WHERE n.ref = s.ref AND n.item_index = s.item_index
-              AND (n.decided_at, n.place) > (s.decided_at, s.place) AND n.reasons NOT LIKE '%ALREADY_RECEIVED%')
-            GROUP BY p.name, s.ref, s.decision, s.reasons, s.decided_at DIV 86400000""";
+        SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.changed_at)
+        FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
+        JOIN receiving_part s ON s.ref = d.ref
+        WHERE a.party_id = ? AND s.changed_at > ?
+          AND (s.state IN ('IN', 'RETURNED') OR s.state = 'ASIDE' AND s.refused_for <> '' AND s.reasons <> '')
+        GROUP BY p.name, s.ref, s.findings, s.reasons, s.changed_at DIV 86400000""";
 
     /**
      * Parts of a batch with the same decision on one day.
@@ -43,6 +42,7 @@ public class ReadingGateAnswers {
             String ref,
             Decision decision,
             List<Reason> reasons,
+            List<Finding> findings,
             int parts,
             Run.Span among,
             long at) {}
@@ -83,8 +83,10 @@ public class ReadingGateAnswers {
                                 customer,
                                 row.getString(1),
                                 row.getString(2),
-                                Decision.valueOf(row.getString(3)),
+                                GateDecision.because(GateScan.reasons(row.getString(4)))
+                                        .decision(),
                                 GateScan.reasons(row.getString(4)),
+                                Finding.read(row.getString(3)),
                                 row.getInt(5),
                                 new Run.Span(row.getInt(6), row.getInt(7)),
                                 row.getLong(8))));

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Why a part is not accepted. Each reason requires another action of the clerk. */
 public enum Reason {
@@ -26,7 +28,7 @@ public enum Reason {
     IN_UNIT(Decision.QUARANTINE, false),
     /** The unit is empty according to the record. */
     EMPTY_UNIT(Decision.REJECT, false),
-    /** One of the unit's parts must be measured for the sample, which needs loose parts. */
+    /** Some of the unit's parts must be measured for the sample first. */
     SAMPLE_IN_UNIT(Decision.QUARANTINE, false),
     RECALLED(Decision.QUARANTINE, false),
     /** The part is held back because of its quality. */
@@ -38,7 +40,13 @@ public enum Reason {
     /** The clerk put it aside. */
     PUT_ASIDE(Decision.QUARANTINE, false),
     /** A device accepted it while it was offline, although the gate would not have. */
-    ACCEPTED_OFFLINE(Decision.QUARANTINE, false);
+    ACCEPTED_OFFLINE(Decision.QUARANTINE, false),
+    /** A device put it aside while it was offline, and nothing speaks against it; its next scan takes it in. */
+    TO_FETCH(Decision.QUARANTINE, false),
+    /** The unit was opened, and all its parts stay at the gate. */
+    OPENED(Decision.QUARANTINE, false),
+    /** A person sent it back to its sender. */
+    SENT_BACK(Decision.REJECT, false);
 
     private final Decision decision;
     private final boolean overridable;
@@ -61,5 +69,23 @@ public enum Reason {
     /** The short code in the observation on the chain, for example {@code gate-wrong-part}. */
     public String onChain() {
         return "gate-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether it stands until a person lets the part in. All other reasons end with their cause, such as a hold. */
+    boolean isLasting() {
+        return this == OUT_OF_TOLERANCE || this == SPECIFICATION_DIFFERS;
+    }
+
+    /** Whether it speaks against the part itself, and not against the way in which it was scanned. */
+    public boolean isAgainstPart() {
+        return switch (this) {
+            case OUT_OF_TOLERANCE, SPECIFICATION_DIFFERS, PUT_ASIDE, ON_HOLD, RECALLED, NOT_AUTHORISED, WRONG_PART ->
+                true;
+            default -> false;
+        };
+    }
+
+    static String written(List<Reason> reasons) {
+        return reasons.stream().map(Enum::name).collect(Collectors.joining(" "));
     }
 }

@@ -23,25 +23,12 @@ public record Sampling(Plan plan, int n) {
         }
     }
 
-    /**
-     * Whether the next part must be measured.
-     *
-     * @param judgedBefore parts of its part number or lot that the gate has judged so far
-     */
-    public boolean asks(long judgedBefore) {
+    /** How many of the next {@code parts} parts must be measured. */
+    long dueWithin(long judgedBefore, int parts) {
         return switch (plan) {
-            case NONE -> false;
-            case EVERY -> judgedBefore % n == 0;
-            case FIRST -> judgedBefore < n;
-        };
-    }
-
-    /** Whether one of the next {@code parts} parts must be measured. */
-    boolean asksWithin(long judgedBefore, int parts) {
-        return switch (plan) {
-            case NONE -> false;
-            case EVERY -> (judgedBefore + n - 1) / n * n < judgedBefore + parts;
-            case FIRST -> judgedBefore < n && parts > 0;
+            case NONE -> 0;
+            case EVERY -> Math.ceilDiv(judgedBefore + parts, n) - Math.ceilDiv(judgedBefore, n);
+            case FIRST -> Math.clamp(n - judgedBefore, 0, parts);
         };
     }
 

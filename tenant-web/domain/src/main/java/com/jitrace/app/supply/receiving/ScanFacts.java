@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import java.util.List;
+
 /** What is known of the scanned thing at the moment of the decision. */
 sealed interface ScanFacts {
     /** There was no code on it. */
@@ -23,6 +25,15 @@ sealed interface ScanFacts {
         Known at(Whereabouts place) {
             return new Known(product, place, authorisedThen, authorisedNow, warnings);
         }
+
+        Known with(List<Reason> lasting) {
+            return new Known(
+                    product,
+                    where,
+                    authorisedThen,
+                    authorisedNow,
+                    new Warnings(warnings.recalled(), warnings.held(), lasting));
+        }
     }
 
     /** Where the part is according to the chain. */
@@ -40,5 +51,9 @@ sealed interface ScanFacts {
     }
 
     /** Reasons not to use the part. */
-    record Warnings(boolean recalled, boolean held) {}
+    record Warnings(boolean recalled, boolean held, List<Reason> lasting) {
+        Warnings(boolean recalled, boolean held) {
+            this(recalled, held, List.of());
+        }
+    }
 }

@@ -9,24 +9,16 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Measured;
-import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.Specification;
-import com.jitrace.app.supply.part.SpecificationComparison;
-import com.jitrace.app.supply.part.SpecificationVersion;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Decides about scanned parts and units at a receiving gate, stores each decision, and sends the receipts of accepted ones to the chain. */
@@ -41,14 +33,10 @@ public class ScanningParts {
     /**
      * The decision is stored.
      *
+     * @param toMeasure how many parts of a unit must still be measured
      * @param again whether the same scan was sent before and this is its first decision
      */
-    public record Decided(GateScan scan, List<SpecificationComparison.Deviation> deviations, boolean again)
-            implements Answer {
-        public Decided {
-            deviations = List.copyOf(deviations);
-        }
-    }
+    public record Decided(GateScan scan, List<Finding> findings, long toMeasure, boolean again) implements Answer {}
 
     /** No decision yet: this part belongs to the sample and must be measured first. */
     public record MeasurementsAsked(String clientId, PartItem item, Specification specification) implements Answer {}
@@ -110,18 +98,12 @@ public class ScanningParts {
      * What was read before the gate was locked.
      *
      * @param height of the read model from which all this comes
-     * @param item if it is a part of this organisation on the chain
-     * @param demanded the specification for measurements; empty when it has no characteristics
+     * @param otherwise what the scanned text is when it names neither a part nor a unit
+     * @param part the part of this organisation that was scanned, or none
      * @param unit if a unit's label was scanned that this organisation knows
      */
     private record Seen(
-            long height,
-            ScanFacts facts,
-            Optional<PartItem> item,
-            String lot,
-            Optional<Specification> demanded,
-            Expectation expected,
-            Optional<UnitFacts> unit) {}
+            long height, ScanFacts otherwise, List<KnownPart> part, Expectation expected, Optional<KnownUnit> unit) {}
 
     private String clientId(ScanRequest scan) {
         return scan.clientId().orElseGet(() -> OrganisationId.random(chance).value());
@@ -134,17 +116,13 @@ public class ScanningParts {
                 .flatMap(code -> decoding.locate(session, asked.who().organisation(), code))
                 .map(ScanningParts::item);
         // some codes look like an SSCC, so a known item comes first
-        Optional<UnitFacts> unit =
+        Optional<KnownUnit> unit =
                 item.isEmpty() ? units.find(session, asked.self(), asked.scan().seen()) : Optional.empty();
-        ScanFacts facts = item.map(found -> finding.certified(session, asked.self(), found))
-                .orElseGet(() -> nothingKnown(reading, asked.scan().seen()));
-        Optional<PartItem> known = item.filter(found -> facts instanceof ScanFacts.Known);
         return new Seen(
                 height,
-                facts,
-                known,
-                known.map(found -> finding.lot(session, found)).orElse(""),
-                known.flatMap(found -> demanded(session, found.product())),
+                nothingKnown(reading, asked.scan().seen()),
+                item.map(found -> finding.certified(session, asked.self(), found.ref(), found.index()))
+                        .orElse(List.of()),
                 new GateParts(session).expectation(gate),
                 unit);
     }
@@ -156,11 +134,9 @@ public class ScanningParts {
                 .setParameter("id", asked.clientId())
                 .uniqueResultOptional();
         if (earlier.isPresent()) {
-            return new Decided(earlier.get(), List.of(), true);
+            return new Decided(earlier.get(), List.of(), 0, true);
         }
-        return seen.unit().isPresent()
-                ? judge(session, gate, asked, seen.unit().get(), seen)
-                : judge(session, gate, asked, seen);
+        return judge(session, gate, asked, seen);
     }
 
     private static PartItem item(IssuedItem found) {
@@ -177,105 +153,37 @@ public class ScanningParts {
     }
 
     private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen) {
-        Optional<PartItem> item = seen.item();
-        ScanFacts facts = item.map(found -> finding.asOfNow(session, found, seen.facts(), seen.height()))
-                .orElse(seen.facts());
-        GateDecision decision = GateDecision.of(facts, seen.expected());
-        List<SpecificationComparison.Deviation> deviations = List.of();
-        if (item.isPresent()) {
-            Optional<Specification> demanded = seen.demanded();
-            Optional<Measured> measured = asked.scan().measured();
-            if (decision.isAccepted()) {
-                GateCount count = count(session, gate, item.get(), seen.lot());
-                if (demanded.isPresent()
-                        && measured.isEmpty()
-                        && gate.sampling().asks(count.judged())) {
-                    if (!asked.scan().acceptedOffline()) {
-                        return new MeasurementsAsked(asked.clientId(), item.get(), demanded.get());
-                    }
-                    decision = decision.and(List.of(Reason.ACCEPTED_OFFLINE));
-                }
-                count.more(1);
-            }
-            if (demanded.isPresent() && measured.isPresent()) {
-                deviations = demanded.get().compare(measured.get()).deviations();
-                decision = decision.and(reasons(deviations));
-            }
+        GateMemory memory = new GateMemory(session);
+        ScanRules rules = new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan());
+        if (seen.unit().isPresent()) {
+            KnownUnit unit = seen.unit().get().completed(memory, seen.height());
+            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit));
         }
-        if (asked.scan().acceptedOffline()) {
-            decision = decision.afterAcceptingOffline();
+        if (seen.part().isEmpty()) {
+            GateDecision unknown = GateDecision.of(seen.otherwise(), seen.expected())
+                    .after(asked.scan().offline());
+            return store(session, gate, asked, Optional.empty(), ScanRules.Ruling.only(unknown));
         }
-        DecisionLog.Entry entry = new DecisionLog.Entry(kept(asked), item, decision);
-        return new Decided(
-                register.enter(session, gate, asked.self().brandParty(), asked.who(), entry), deviations, false);
+        KnownPart part = memory.complete(seen.part(), seen.height()).getFirst();
+        Optional<Specification> question = rules.question(part);
+        if (question.isEmpty()) {
+            return store(session, gate, asked, Optional.of(part.item()), rules.of(part));
+        }
+        if (part.unit().isEmpty()) {
+            memory.awaitMeasurement(gate, part, clock.millis());
+        }
+        return new MeasurementsAsked(asked.clientId(), part.item(), question.get());
     }
 
-    private Answer judge(Session session, ReceivingGate gate, Asked asked, UnitFacts found, Seen seen) {
-        UnitFacts unit = finding.asOfNow(session, found, seen.height());
-        UnitDecision judged = UnitDecision.of(unit, seen.expected());
-        if (judged.decision().isAccepted()) {
-            Map<GateCount, Integer> counts = counts(session, gate, unit);
-            if (isSample(session, gate, counts)) {
-                judged = judged.and(List.of(Reason.SAMPLE_IN_UNIT));
-            } else {
-                counts.forEach(GateCount::more);
-            }
-        }
-        if (asked.scan().acceptedOffline()) {
-            judged = judged.afterAcceptingOffline();
-        }
-        PartUnit arrival = new PartUnit(unit.id(), unit.count(), judged.troubles());
-        DecisionLog.Entry entry = new DecisionLog.Entry(kept(asked), Optional.of(arrival), judged.decision());
-        return new Decided(
-                register.enter(session, gate, asked.self().brandParty(), asked.who(), entry), List.of(), false);
-    }
-
-    /** How many parts of the unit belong to each count. */
-    private static Map<GateCount, Integer> counts(Session session, ReceivingGate gate, UnitFacts unit) {
-        Map<GateCount, Integer> counts = new LinkedHashMap<>();
-        for (UnitFacts.Stretch some : unit.parts()) {
-            if (some.facts() instanceof ScanFacts.Known known) {
-                PartItem item =
-                        new PartItem(known.product(), some.ref(), some.span().first());
-                counts.merge(count(session, gate, item, some.lot()), some.count(), Integer::sum);
-            }
-        }
-        return counts;
-    }
-
-    /** Whether one of these parts must be measured. */
-    private static boolean isSample(Session session, ReceivingGate gate, Map<GateCount, Integer> counts) {
-        return counts.entrySet().stream()
-                .anyMatch(one -> gate.sampling().asksWithin(one.getKey().judged(), one.getValue())
-                        && demanded(session, one.getKey().product()).isPresent());
-    }
-
-    /** The specification for measuring parts of this number, if it has characteristics. */
-    private static Optional<Specification> demanded(Session session, String product) {
-        return new Parts(session)
-                .specification(product)
-                .map(SpecificationVersion::specification)
-                .filter(found -> !found.characteristics().isEmpty());
-    }
-
-    static Set<Reason> reasons(List<SpecificationComparison.Deviation> deviations) {
-        return deviations.stream()
-                .map(one -> one.kind() == SpecificationComparison.Kind.OUT_OF_TOLERANCE
-                        ? Reason.OUT_OF_TOLERANCE
-                        : Reason.SPECIFICATION_DIFFERS)
-                .collect(Collectors.toSet());
-    }
-
-    private static GateCount count(Session session, ReceivingGate gate, PartItem item, String lot) {
-        GateCount.Id id =
-                new GateCount.Id(gate.id(), item.product(), gate.sampling().byLot() ? lot : "");
-        GateCount found = session.find(GateCount.class, id);
-        if (found != null) {
-            return found;
-        }
-        GateCount fresh = new GateCount(id);
-        session.persist(fresh);
-        return fresh;
+    private Answer store(
+            Session session, ReceivingGate gate, Asked asked, Optional<GateArrival> arrival, ScanRules.Ruling ruling) {
+        GateScan scan = register.enter(
+                session,
+                gate,
+                asked.self().brandParty(),
+                asked.who(),
+                new DecisionLog.Entry(kept(asked), arrival, ruling.decision(), ruling.parts(), "", ""));
+        return new Decided(scan, ruling.findings(), ruling.toMeasure(), false);
     }
 
     private DecisionRecord.Scan kept(Asked asked) {
@@ -305,13 +213,11 @@ public class ScanningParts {
     }
 
     private static String written(Measured measured) {
-        return new Json.Array(new TreeMap<>(measured.values())
-                        .entrySet().stream()
-                                .<Json>map(one -> CanonicalJson.EMPTY
-                                        .with("name", one.getKey())
-                                        .with("unit", one.getValue().unit())
-                                        .with("value", one.getValue().text()))
-                                .toList())
-                .toString();
+        return Finding.array(new TreeMap<>(measured.values())
+                .entrySet().stream()
+                        .map(one -> CanonicalJson.EMPTY
+                                .with("name", one.getKey())
+                                .with("unit", one.getValue().unit())
+                                .with("value", one.getValue().text())));
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -12,6 +13,7 @@ final class SnapshotBytes {
     private static final byte[] SNAPSHOT_TAG = "jitrace/v1/gate-snapshot\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CODE_TAG = "jitrace/v1/gate-code\n".getBytes(StandardCharsets.US_ASCII);
     private static final int CODE_HASH_DIGITS = 32;
+    private static final int COMPACT_HASH_DIGITS = 16;
 
     /**
      * A part that may arrive.
@@ -31,18 +33,47 @@ final class SnapshotBytes {
     private SnapshotBytes() {}
 
     static CanonicalJson json(Content content) {
-        return CanonicalJson.EMPTY
-                .with("all", content.all() ? 1 : 0)
-                .with("gate", content.gate())
-                .with("made", content.made())
+        return head(content, 1)
                 .with(
                         "parts",
                         new Json.Array(content.arrivals().stream()
                                 .<Json>map(SnapshotBytes::json)
-                                .toList()))
+                                .toList()));
+    }
+
+    /** One group for each decision, with its shortened hashes in one text. */
+    static CanonicalJson compact(Content content) {
+        return head(content, 2)
+                .with(
+                        "groups",
+                        new Json.Array(content.arrivals().stream()
+                                .collect(Collectors.groupingBy(
+                                        Arrival::decision,
+                                        LinkedHashMap::new,
+                                        Collectors.mapping(
+                                                one -> one.codeHash().substring(0, COMPACT_HASH_DIGITS),
+                                                Collectors.joining())))
+                                .entrySet()
+                                .stream()
+                                .<Json>map(group -> CanonicalJson.EMPTY
+                                        .with("codes", group.getValue())
+                                        .with(
+                                                "decision",
+                                                group.getKey().decision().name())
+                                        .with(
+                                                "reasons",
+                                                Reason.written(group.getKey().reasons())))
+                                .toList()));
+    }
+
+    private static CanonicalJson head(Content content, int version) {
+        return CanonicalJson.EMPTY
+                .with("all", content.all() ? 1 : 0)
+                .with("gate", content.gate())
+                .with("made", content.made())
                 .with("salt", content.salt())
                 .with("until", content.until())
-                .with("v", 1);
+                .with("v", version);
     }
 
     private static CanonicalJson json(Arrival arrival) {

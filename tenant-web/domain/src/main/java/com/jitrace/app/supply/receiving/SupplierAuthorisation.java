@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import java.util.List;
 
 /**
@@ -18,14 +17,9 @@ record SupplierAuthorisation(List<CertifiedAuthorisation> authorisations, OwnPar
     /** The act that must be authorised; region "" = none was declared. */
     private record Wanted(String act, String product, String region, long time) {}
 
-    /** Whether the author of a commission was authorised at the time of its block. */
-    boolean then(ItemEvent made, String product) {
-        return covers(made.author(), new Wanted(made.act(), product, made.region(), made.blockTime()), DEPTH_MAX);
-    }
-
-    /** Whether a party is authorised for this act now. */
-    boolean now(String party, String act, String product, long time) {
-        return covers(party, new Wanted(act, product, "", time), DEPTH_MAX);
+    /** Whether a party is authorised for this act at that time; region "" = in any region. */
+    boolean at(String party, String act, String product, String region, long time) {
+        return covers(party, new Wanted(act, product, region, time), DEPTH_MAX);
     }
 
     private boolean covers(String party, Wanted wanted, int depth) {

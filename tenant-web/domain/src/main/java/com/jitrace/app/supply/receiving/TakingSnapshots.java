@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.Code;
@@ -11,22 +12,24 @@ import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.part.Parts;
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.signing.SecretKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -38,8 +41,17 @@ public class TakingSnapshots {
     /** How long a snapshot is valid. */
     public static final long VALID_MILLIS = 60_000;
 
-    /** Most parts in a snapshot; an offline gate cannot decide about others. */
+    /** Most parts in a snapshot that lists them one by one. */
     public static final int ARRIVALS_MAX = 200;
+
+    /** Most parts in a compact snapshot; an offline gate puts all others aside. */
+    public static final int COMPACT_ARRIVALS_MAX = 50_000;
+
+    /** The forms of docs/spec/documents.md: version 1 and version 2. */
+    public enum Form {
+        LISTED,
+        COMPACT
+    }
 
     /**
      * A signed snapshot.
@@ -63,6 +75,9 @@ public class TakingSnapshots {
     private Catalogue catalogue;
 
     @Inject
+    private UnitLabels labels;
+
+    @Inject
     private Clock clock;
 
     @Inject
@@ -79,13 +94,13 @@ public class TakingSnapshots {
 
     /** A snapshot of the present state; empty when the organisation has no such open gate. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public Optional<Snapshot> take(String gate) {
+    public Optional<Snapshot> take(String gate, Form form) {
         OwnParties self = finding.self(user.required().organisation());
         return databases.of(
                 self.organisation(),
                 session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
                         .filter(found -> !found.isClosed())
-                        .map(found -> signed(session, self, content(session, self, found))));
+                        .map(found -> signed(session, self, content(session, self, found, form))));
     }
 
     /** The key that signs this organisation's snapshots, 64 hex digits; "" when it is no brand. */
@@ -103,55 +118,99 @@ public class TakingSnapshots {
         return keyring.partyKey(session, self.organisation(), self.brandParty(), self.organisation());
     }
 
-    private Snapshot signed(Session session, OwnParties self, SnapshotBytes.Content content) {
+    private Snapshot signed(Session session, OwnParties self, CanonicalJson json) {
         PartyKey key = key(session, self);
-        CanonicalJson json = SnapshotBytes.json(content);
+
         byte[] signature = SecretKey.ofSeed(keyring.seed(session, self.organisation(), key))
                 .sign(SnapshotBytes.signed(json));
         HexFormat hex = HexFormat.of();
         return new Snapshot(json.toString(), hex.formatHex(key.publicKey()), hex.formatHex(signature));
     }
 
-    private SnapshotBytes.Content content(Session session, OwnParties self, ReceivingGate gate) {
+    private CanonicalJson content(Session session, OwnParties self, ReceivingGate gate, Form form) {
+        session.setDefaultReadOnly(true);
         long now = clock.millis();
+        long height = finding.height(session);
         String salt = OrganisationId.random(chance).value();
         Expectation expected = new GateParts(session).expectation(gate.id());
+        Incoming incoming =
+                incoming(session, self, expected, form == Form.COMPACT ? COMPACT_ARRIVALS_MAX : ARRIVALS_MAX);
+        List<KnownPart> parts =
+                new GateMemory(session).complete(finding.certified(session, self, incoming.runs()), height);
+        GateSample sample = new GateSample(session, gate);
         List<SnapshotBytes.Arrival> arrivals = new ArrayList<>();
-        Map<String, String> names = new HashMap<>();
-        boolean all = true;
-        for (ItemRun row :
-                model.held(session, List.of(self.brandParty()), ReadModel.Side.INCOMING, 0, ARRIVALS_MAX + 1)) {
-            Optional<CertifiedBatch> batch = model.batch(session, row.ref());
-            int last = Math.min(row.run().last(), row.run().first() + ARRIVALS_MAX - arrivals.size() - 1);
-            all = all && last == row.run().last();
-            if (batch.isEmpty()) {
-                continue;
-            }
-            String product = batch.get().productId();
-            String name = names.computeIfAbsent(
-                    product,
-                    id -> catalogue.find(session, id).map(Product::name).orElse(""));
+        parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
+            String product = some.getFirst().item().product();
+            String name = catalogue.find(session, product).map(Product::name).orElse("");
+            // a device of the listed form has no list of what to measure afterwards
+            boolean measured = form == Form.LISTED && sample.isMeasured(product);
             List<Code> codes = decoding.codes(
-                    session, self.organisation(), row.ref(), row.run().first(), last);
+                    session,
+                    self.organisation(),
+                    ref,
+                    some.stream().mapToInt(part -> part.item().index()));
             for (int i = 0; i < codes.size(); i++) {
-                PartItem item = new PartItem(product, row.ref(), row.run().first() + i);
-                GateDecision decision =
-                        forOffline(session, gate, item, GateDecision.of(finding.of(session, self, item), expected));
+                KnownPart part = some.get(i);
+                boolean waits = measured || part.standing().state() == PartState.MEASURE;
                 arrivals.add(new SnapshotBytes.Arrival(
-                        SnapshotBytes.codeHash(salt, codes.get(i).value()), name, decision));
+                        SnapshotBytes.codeHash(salt, codes.get(i).value()),
+                        name,
+                        waits
+                                ? part.decision(expected).and(List.of(Reason.ACCEPTED_OFFLINE))
+                                : part.decision(expected)));
             }
+        });
+        if (form == Form.COMPACT && incoming.all()) {
+            arrivals.addAll(units(parts, sample, expected, salt));
         }
-        return new SnapshotBytes.Content(gate.id(), now, now + VALID_MILLIS, salt, arrivals, all);
+        SnapshotBytes.Content content =
+                new SnapshotBytes.Content(gate.id(), now, now + VALID_MILLIS, salt, arrivals, incoming.all());
+        return form == Form.COMPACT ? SnapshotBytes.compact(content) : SnapshotBytes.json(content);
     }
 
-    /** Parts that may have to be measured are not accepted offline, because the device cannot know which part belongs to the sample. */
-    private static GateDecision forOffline(Session session, ReceivingGate gate, PartItem item, GateDecision decision) {
-        boolean measured = gate.sampling().plan() != Sampling.Plan.NONE
-                && new Parts(session)
-                        .specification(item.product())
-                        .filter(found ->
-                                !found.specification().characteristics().isEmpty())
-                        .isPresent();
-        return measured ? decision.and(List.of(Reason.ACCEPTED_OFFLINE)) : decision;
+    /** The outermost units that have an SSCC. */
+    private List<SnapshotBytes.Arrival> units(
+            List<KnownPart> parts, GateSample sample, Expectation expected, String salt) {
+        List<SnapshotBytes.Arrival> units = new ArrayList<>();
+        parts.stream()
+                .filter(part -> !part.unit().isEmpty())
+                .collect(Collectors.groupingBy(KnownPart::unit))
+                .forEach((unit, inside) -> {
+                    GateDecision decision = GateDecision.because(inside.stream()
+                                    .flatMap(part -> part.ownReasons(expected).stream())
+                                    .toList())
+                            .and(sample.missing(inside) > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of());
+                    labels.sscc(sample.session(), unit)
+                            .ifPresent(sscc -> units.add(
+                                    new SnapshotBytes.Arrival(SnapshotBytes.codeHash(salt, sscc), "", decision)));
+                });
+        return units;
+    }
+
+    private record Incoming(Map<String, List<Run>> runs, boolean all) {}
+
+    /** What is on its way to the organisation; this gate's part numbers come first. */
+    private Incoming incoming(Session session, OwnParties self, Expectation expected, int partsMax) {
+        List<ItemRun> rows = new ArrayList<>(
+                model.held(session, List.of(self.brandParty()), ReadModel.Side.INCOMING, 0, partsMax + 1));
+        Set<String> here = rows.stream()
+                .map(ItemRun::ref)
+                .distinct()
+                .filter(ref -> model.batch(session, ref)
+                        .filter(batch -> expected.products().contains(batch.productId()))
+                        .isPresent())
+                .collect(Collectors.toSet());
+        rows.sort(Comparator.comparing(row -> !here.contains(row.ref())));
+        Map<String, List<Run>> runs = new TreeMap<>();
+        long room = partsMax;
+        for (ItemRun row : rows) {
+            Run run = row.run();
+            if (room > 0) {
+                runs.computeIfAbsent(row.ref(), ref -> new ArrayList<>())
+                        .add(new Run(run.first(), (int) Math.min(run.last(), run.first() + room - 1), run.state()));
+            }
+            room -= run.count();
+        }
+        return new Incoming(runs, room >= 0);
     }
 }

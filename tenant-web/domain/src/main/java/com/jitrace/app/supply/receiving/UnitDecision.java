@@ -2,7 +2,6 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -73,13 +72,5 @@ record UnitDecision(GateDecision decision, List<PartUnit.Trouble> troubles) {
         } else {
             troubles.add(next);
         }
-    }
-
-    UnitDecision and(Collection<Reason> more) {
-        return new UnitDecision(decision.and(more), troubles);
-    }
-
-    UnitDecision afterAcceptingOffline() {
-        return new UnitDecision(decision.afterAcceptingOffline(), troubles);
     }
 }

@@ -21,10 +21,6 @@ record UnitFacts(String id, ScanFacts.Whereabouts where, List<Stretch> parts) {
         parts = List.copyOf(parts);
     }
 
-    UnitFacts at(ScanFacts.Whereabouts place) {
-        return new UnitFacts(id, place, parts);
-    }
-
     int count() {
         return parts.stream().mapToInt(Stretch::count).sum();
     }

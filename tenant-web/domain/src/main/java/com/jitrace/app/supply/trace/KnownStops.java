@@ -25,8 +25,8 @@ final class KnownStops {
     /** Stops of a batch with at most this many items between them are read together. */
     private static final int GAP_ITEMS_MAX = 4;
 
-    /** What this organisation knows of one stop: its state, its maker ("" = unknown) and the number of records about it. */
-    record Told(ItemState state, String maker, int records) {}
+    /** What this organisation knows of one stop: its state, its maker ("" = unknown), the number of records about it, and their lot. */
+    record Told(ItemState state, String maker, int records, String lot) {}
 
     private final ReadModel model;
     private final Session session;
@@ -85,7 +85,8 @@ final class KnownStops {
                     .filter(state -> !state.status().isEmpty())
                     .findFirst()
                     .ifPresent(state -> told.put(
-                            place(ref, index), new Told(state, maker(makings, index), count(ref, records, index))));
+                            place(ref, index),
+                            new Told(state, maker(makings, index), count(ref, records, index), lot(records, index))));
         }
     }
 
@@ -103,5 +104,13 @@ final class KnownStops {
                         .filter(record -> record.first() <= index && index <= record.last())
                         .count()
                 : new Parts(session).records(ref, index).size();
+    }
+
+    private static String lot(List<StoredRecord> records, int index) {
+        return records.stream()
+                .filter(record -> record.first() <= index && index <= record.last())
+                .map(StoredRecord::lot)
+                .findFirst()
+                .orElse("");
     }
 }

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -183,8 +184,22 @@ public class TracingParts {
                 told.state(),
                 items.count() == 1 ? Standings.of(told.state(), 1) : Standings.read(session, items),
                 told.maker(),
-                lot.isEmpty() ? "" : label(session, lot),
+                lot.isEmpty() ? recordedLots(session, items, told) : label(session, lot),
                 told.records());
+    }
+
+    /** The lots that the makers' records name; neighbouring parts may be of several. */
+    private static String recordedLots(Session session, Origin.Stretch items, KnownStops.Told told) {
+        return items.count() == 1 || told.records() == 0
+                ? told.lot()
+                : String.join(
+                        ", ",
+                        Sql.of(
+                                        "SELECT DISTINCT lot FROM part_record WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> '' ORDER BY lot",
+                                        items.ref(),
+                                        items.span().last(),
+                                        items.span().first())
+                                .texts(session));
     }
 
     private Node.Content pieces(Session session, Walk.Counted counted) {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class PartRecordTest {
     private static final Specification SHAFT = SomeParts.shaft();
-    private static final PartRecord RECORD =
-            new PartRecord("ABCDE/17", SomeParts.PRODUCT, SHAFT.hash(), "S-1", "", SomeParts.measured("10.05", "60"));
+    private static final PartRecord RECORD = new PartRecord(
+            "ABCDE/17", SomeParts.PRODUCT, SHAFT.hash(), "S-1", "", "", SomeParts.measured("10.05", "60"));
 
     private static PartRecord.Committed committed() {
         Deque<byte[]> salts = new ArrayDeque<>(List.of(salt(0x00), salt(0x11)));
@@ -56,7 +56,7 @@ class PartRecordTest {
     @Test
     void aChangedValueIsAnotherCommitment() {
         PartRecord other = new PartRecord(
-                "ABCDE/17", SomeParts.PRODUCT, SHAFT.hash(), "S-1", "", SomeParts.measured("10.06", "60"));
+                "ABCDE/17", SomeParts.PRODUCT, SHAFT.hash(), "S-1", "", "", SomeParts.measured("10.06", "60"));
         Deque<byte[]> salts = new ArrayDeque<>(List.of(salt(0x00), salt(0x11)));
         assertThat(other.commit(SHAFT, salts::removeFirst).commitment())
                 .isNotEqualTo(committed().commitment());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.part.RecordCheck.Cell;
 import com.jitrace.app.supply.part.RecordFault.Kind;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +47,23 @@ class RecordCheckTest {
         assertThat(check("", "", cells(" ")).faults())
                 .extracting(RecordFault::kind)
                 .containsExactly(Kind.MISSING);
+    }
+
+    @Test
+    void aDecimalCommaIsStoredAsAPointAndAColumnNamedLotIsTheLot() {
+        RecordCheck.Result result = new RecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 1)
+                .check(
+                        "ABCDE/17",
+                        new RecordCheck.Typed(
+                                "S-1",
+                                "",
+                                Map.of(
+                                        "length",
+                                        new RecordCheck.Cell("10,05", "mm"),
+                                        "Lot",
+                                        new RecordCheck.Cell("L-7", ""))));
+        PartRecord record = result.record().orElseThrow();
+        assertThat(record.measured().values()).containsExactly(Map.entry("length", new Measured.Value("10.05", "mm")));
+        assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
     }
 }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.supply.receiving.ScanFacts.Known;
 import com.jitrace.app.supply.receiving.ScanFacts.Warnings;
 import com.jitrace.app.supply.receiving.ScanFacts.Whereabouts;
+import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class GateDecisionTest {
@@ -108,12 +110,14 @@ class GateDecisionTest {
     @Test
     void aSamplingPlanAsksForEveryNthOrTheFirstOfALot() {
         Sampling third = new Sampling(Sampling.Plan.EVERY, 3);
-        assertThat(List.of(third.asks(0), third.asks(1), third.asks(2), third.asks(3)))
-                .isEqualTo(List.of(true, false, false, true));
+        assertThat(LongStream.range(0, 4).map(judged -> third.dueWithin(judged, 1)))
+                .containsExactly(1L, 0L, 0L, 1L);
+        assertThat(third.dueWithin(1, 9)).isEqualTo(3);
         Sampling firstTwo = new Sampling(Sampling.Plan.FIRST, 2);
-        assertThat(List.of(firstTwo.asks(0), firstTwo.asks(1), firstTwo.asks(2)))
-                .isEqualTo(List.of(true, true, false));
-        assertThat(Sampling.NOTHING.asks(0)).isFalse();
+        assertThat(LongStream.range(0, 3).map(judged -> firstTwo.dueWithin(judged, 1)))
+                .containsExactly(1L, 1L, 0L);
+        assertThat(firstTwo.dueWithin(0, 9)).isEqualTo(2);
+        assertThat(Sampling.NOTHING.dueWithin(0, 1)).isZero();
         assertThatThrownBy(() -> new Sampling(Sampling.Plan.EVERY, 0)).hasMessageContaining("EVERY 0");
     }
 
@@ -123,5 +127,12 @@ class GateDecisionTest {
 
     private static GateDecision because(Decision decision, Reason... reasons) {
         return new GateDecision(decision, List.of(reasons));
+    }
+
+    @Test
+    void measurementsInTheOlderFormAreReadAsJson() {
+        CanonicalJson value = CanonicalJson.EMPTY.with("name", "a}, {b").with("value", "1");
+        String stored = new com.jitrace.chain.entry.Json.Array(List.of(value, value)).toString();
+        assertThat(Finding.objects(GateScan.asJson(stored))).containsExactly(value, value);
     }
 }

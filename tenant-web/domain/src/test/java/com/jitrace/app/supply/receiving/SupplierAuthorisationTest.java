@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,23 +17,24 @@ class SupplierAuthorisationTest {
 
     @Test
     void theOrganisationItselfNeedsNone() {
-        assertThat(new SupplierAuthorisation(List.of(), SELF).now(BRAND, "commission", BRAKE, 5))
+        assertThat(new SupplierAuthorisation(List.of(), SELF).at(BRAND, "commission", BRAKE, "", 5))
                 .isTrue();
-        assertThat(new SupplierAuthorisation(List.of(), SELF).now(SUPPLIER, "commission", BRAKE, 5))
+        assertThat(new SupplierAuthorisation(List.of(), SELF).at(SUPPLIER, "commission", BRAKE, "", 5))
                 .isFalse();
     }
 
     @Test
     void anAuthorisationCountsWithinItsActsProductsRegionsAndTime() {
         SupplierAuthorisation authority = new SupplierAuthorisation(List.of(given(BRAND, SUPPLIER)), SELF);
-        assertThat(authority.now(SUPPLIER, "commission", BRAKE, 100)).isTrue();
-        assertThat(authority.now(SUPPLIER, "sell", BRAKE, 100)).isFalse();
-        assertThat(authority.now(SUPPLIER, "commission", "2".repeat(32), 100)).isFalse();
-        assertThat(authority.now(SUPPLIER, "commission", BRAKE, 9)).isFalse();
-        assertThat(authority.now(SUPPLIER, "commission", BRAKE, 201)).isFalse();
-        assertThat(authority.then(made(SUPPLIER, "DE-BY", 100), BRAKE)).isTrue();
-        assertThat(authority.then(made(SUPPLIER, "FR-ARA", 100), BRAKE)).isFalse();
-        assertThat(authority.then(made(SUPPLIER, "", 100), BRAKE)).isTrue();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 100)).isTrue();
+        assertThat(authority.at(SUPPLIER, "sell", BRAKE, "", 100)).isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", "2".repeat(32), "", 100))
+                .isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 9)).isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 201)).isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "DE-BY", 100)).isTrue();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "FR-ARA", 100)).isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 100)).isTrue();
     }
 
     @Test
@@ -42,21 +42,21 @@ class SupplierAuthorisationTest {
         CertifiedAuthorisation revoked = given(BRAND, SUPPLIER);
         revoked.revoke(120);
         SupplierAuthorisation authority = new SupplierAuthorisation(List.of(revoked), SELF);
-        assertThat(authority.then(made(SUPPLIER, "DE-BY", 119), BRAKE)).isTrue();
-        assertThat(authority.then(made(SUPPLIER, "DE-BY", 120), BRAKE)).isFalse();
-        assertThat(authority.now(SUPPLIER, "commission", BRAKE, 130)).isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "DE-BY", 119)).isTrue();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "DE-BY", 120)).isFalse();
+        assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 130)).isFalse();
     }
 
     @Test
     void aSubSupplierStandsOnWhoeverAuthorisedIt() {
         SupplierAuthorisation both =
                 new SupplierAuthorisation(List.of(given(BRAND, SUPPLIER), given(SUPPLIER, SUB)), SELF);
-        assertThat(both.now(SUB, "commission", BRAKE, 100)).isTrue();
-        assertThat(new SupplierAuthorisation(List.of(given(SUPPLIER, SUB)), SELF).now(SUB, "commission", BRAKE, 100))
+        assertThat(both.at(SUB, "commission", BRAKE, "", 100)).isTrue();
+        assertThat(new SupplierAuthorisation(List.of(given(SUPPLIER, SUB)), SELF).at(SUB, "commission", BRAKE, "", 100))
                 .as("the supplier itself is not authorised")
                 .isFalse();
         assertThat(new SupplierAuthorisation(List.of(given(SUPPLIER, SUB), given(SUB, SUPPLIER)), SELF)
-                        .now(SUB, "commission", BRAKE, 100))
+                        .at(SUB, "commission", BRAKE, "", 100))
                 .as("two that authorise each other")
                 .isFalse();
     }
@@ -64,10 +64,5 @@ class SupplierAuthorisationTest {
     private static CertifiedAuthorisation given(String by, String to) {
         return new CertifiedAuthorisation(
                 "a".repeat(32), by, to, List.of("commission", "ship"), List.of(BRAKE), List.of("DE"), 10, 200);
-    }
-
-    private static ItemEvent made(String author, String region, long blockTime) {
-        return new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 9, "commission", author, "")
-                .at(new ItemEvent.Circumstances(0, "", region, ""), 3, blockTime);
     }
 }

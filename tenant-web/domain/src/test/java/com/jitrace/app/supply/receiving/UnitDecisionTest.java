@@ -89,13 +89,13 @@ class UnitDecisionTest {
     @Test
     void aSampleFallsOnAUnitWhenOneOfItsPartsIsDue() {
         Sampling third = new Sampling(Sampling.Plan.EVERY, 3);
-        assertThat(third.asksWithin(0, 1)).isTrue();
-        assertThat(third.asksWithin(1, 2)).isFalse();
-        assertThat(third.asksWithin(1, 3)).isTrue();
-        assertThat(third.asksWithin(3, 1)).isTrue();
+        assertThat(third.dueWithin(0, 1)).isOne();
+        assertThat(third.dueWithin(1, 2)).isZero();
+        assertThat(third.dueWithin(1, 3)).isOne();
+        assertThat(third.dueWithin(3, 1)).isOne();
         Sampling first = new Sampling(Sampling.Plan.FIRST, 2);
-        assertThat(first.asksWithin(1, 5)).isTrue();
-        assertThat(first.asksWithin(2, 5)).isFalse();
-        assertThat(Sampling.NOTHING.asksWithin(0, 5)).isFalse();
+        assertThat(first.dueWithin(1, 5)).isOne();
+        assertThat(first.dueWithin(2, 5)).isZero();
+        assertThat(Sampling.NOTHING.dueWithin(0, 5)).isZero();
     }
 }

@@ -66,7 +66,7 @@ public class DemoSupply {
                 measured.isEmpty()
                         ? Map.of()
                         : Map.of(LENGTH, new Measured.Value(measured.get(number % measured.size()), MILLIMETRES)));
-        RegisteringParts.Made made = new RegisteringParts.Made(code, 1, "NH-" + (1001 + number), "", values);
+        RegisteringParts.Made made = new RegisteringParts.Made(code, 1, "NH-" + (1001 + number), "", "", values);
         List<Long> row = new ArrayList<>();
         // the projection into the supplier's database takes a moment
         done.until(() -> {

@@ -88,7 +88,10 @@ public class AssembliesResource {
     @POST
     @Path("scraps")
     public Response scrap(JsonObject request) {
-        return Answers.recorded(assembling.scrap(Requests.texts(request, "codes"), Requests.where(request)));
+        return Answers.recorded(assembling.scrap(
+                Requests.texts(request, "codes"),
+                Requests.optionalText(request, "reason").orElse(""),
+                Requests.where(request)));
     }
 
     /**

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.GateRequest;
+import com.jitrace.app.supply.receiving.ListingAside;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.Sampling;
 import com.jitrace.app.supply.receiving.ScanRequest;
@@ -47,6 +48,9 @@ public class GatesResource {
 
     @Inject
     private TakingSnapshots snapshots;
+
+    @Inject
+    private ListingAside aside;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
@@ -144,12 +148,29 @@ public class GatesResource {
     /** A snapshot with which the gate can work offline for a minute (docs/spec/formats.md). */
     @GET
     @Path("{gate}/snapshot")
-    public JsonObject snapshot(@PathParam("gate") String gate) {
-        TakingSnapshots.Snapshot taken = snapshots.take(gate).orElseThrow(Requests::notFound);
+    public JsonObject snapshot(@PathParam("gate") String gate, @QueryParam("v") @DefaultValue("1") String version) {
+        TakingSnapshots.Snapshot taken = snapshots
+                .take(gate, version.equals("2") ? TakingSnapshots.Form.COMPACT : TakingSnapshots.Form.LISTED)
+                .orElseThrow(Requests::notFound);
         return JsonFactory.object()
                 .add("content", taken.content())
                 .add("key", taken.key())
                 .add("signature", taken.signature())
                 .build();
+    }
+
+    /** What the clerk must still fetch, measure or take out of the stock. */
+    @GET
+    @Path("{gate}/errands")
+    public JsonArray errands(@PathParam("gate") String gate) {
+        JsonArrayBuilder all = JsonFactory.array();
+        aside.errands(gate)
+                .orElseThrow(Requests::notFound)
+                .forEach(one -> all.add(JsonFactory.object()
+                        .add("code", one.label())
+                        .add("product", one.origin().part())
+                        .add("parts", one.parts())
+                        .add("errand", one.errand())));
+        return all.build();
     }
 }

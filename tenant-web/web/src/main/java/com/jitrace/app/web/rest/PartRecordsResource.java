@@ -57,6 +57,7 @@ public class PartRecordsResource {
                         Requests.text(request, "code"),
                         request.containsKey("pieces") ? Requests.whole(request, "pieces") : 1,
                         Requests.optionalText(request, "serial").orElse(""),
+                        Requests.optionalText(request, "lot").orElse(""),
                         Requests.optionalText(request, "certificate").orElse(""),
                         PartJson.measured(request)),
                 Requests.where(request),
@@ -114,6 +115,7 @@ public class PartRecordsResource {
                 .add("product", row.stored().productId())
                 .add("party", row.stored().authorParty())
                 .add("serial", row.stored().serial())
+                .add("lot", row.stored().lot())
                 .add("certificate", row.read().record().certificate())
                 .add("specification", row.read().record().specification())
                 .add("values", values)

@@ -70,7 +70,12 @@ public class PartnersResource {
     public Response invite(JsonObject request) {
         InvitingPartners.Outcome outcome = request.containsKey("organisation")
                 ? inviting.inviteKnown(Requests.text(request, "organisation"))
-                : inviting.inviteNew(Requests.text(request, "name"), Requests.text(request, "login"));
+                : inviting.inviteNew(
+                        Requests.text(request, "name"),
+                        Requests.text(request, "login"),
+                        request.getBoolean("supplier", false)
+                                ? InvitingPartners.Trade.SUPPLIER
+                                : InvitingPartners.Trade.DISTRIBUTOR);
         if (outcome instanceof InvitingPartners.NotInvited not) {
             return Answers.refused("NOT_INVITED", "Nothing was done", List.of(Answers.Fault.of("partner", not.code())));
         }

@@ -61,7 +61,14 @@ final class ScanJson {
         }
         Optional<Long> at =
                 scan.containsKey("at") ? Optional.of(Requests.longWhole(scan, "at", MILLIS_MAX)) : Optional.empty();
-        return new ScanRequest(id, code, at, measured(scan), scan.getBoolean("acceptedOffline", false));
+        return new ScanRequest(id, code, at, measured(scan), offline(scan));
+    }
+
+    private static ScanRequest.Offline offline(JsonObject scan) {
+        if (scan.getBoolean("acceptedOffline", false)) {
+            return ScanRequest.Offline.LET_IN;
+        }
+        return scan.getBoolean("asideOffline", false) ? ScanRequest.Offline.PUT_ASIDE : ScanRequest.Offline.NOTHING;
     }
 
     private static Optional<Measured> measured(JsonObject scan) {
@@ -88,13 +95,17 @@ final class ScanJson {
     static JsonObjectBuilder of(ScanningParts.Answer answer) {
         if (answer instanceof ScanningParts.Decided decided) {
             JsonArrayBuilder deviations = JsonFactory.array();
-            decided.deviations()
+            decided.findings()
                     .forEach(one -> deviations.add(JsonFactory.object()
-                            .add("name", one.name())
-                            .add("kind", one.kind().name())
-                            .add("expected", one.expected())
-                            .add("found", one.found())));
-            return of(decided.scan()).add("deviations", deviations).add("again", decided.again());
+                            .add("name", one.deviation().name())
+                            .add("kind", one.deviation().kind().name())
+                            .add("expected", one.deviation().expected())
+                            .add("found", one.deviation().found())
+                            .add("by", one.byMaker() ? "maker" : "gate")));
+            return of(decided.scan())
+                    .add("deviations", deviations)
+                    .add("toMeasure", decided.toMeasure())
+                    .add("again", decided.again());
         }
         if (answer instanceof ScanningParts.MeasurementsAsked asked) {
             JsonArrayBuilder wanted = JsonFactory.array();

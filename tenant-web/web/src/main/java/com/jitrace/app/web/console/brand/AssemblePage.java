@@ -2,8 +2,10 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.capture.AssemblyRecorder;
 import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,6 +29,11 @@ public class AssemblePage {
     @Inject
     private MovementOutcome outcome;
 
+    @Inject
+    private CheckingItems checking;
+
+    private String checked = "";
+    private String words = "";
     private String item = "";
     private String parts = "";
     private String counted = "";
@@ -61,7 +68,30 @@ public class AssemblePage {
 
     /** Records the scanned parts as scrapped. */
     public @Nullable String scrap() {
-        return record("destroy", scanned -> assembling.scrap(scanned.parts(), place.where()));
+        return words.isBlank()
+                ? shell.refuseAt("why", shell.say("receiving.words"))
+                : record("destroy", scanned -> assembling.scrap(scanned.parts(), words, place.where()));
+    }
+
+    /** Records the final check of built items. */
+    public @Nullable String release() {
+        List<String> codes = Selection.Codes.of(checked).typed();
+        List<Recorded.Trouble> troubles = checking.release(codes, words);
+        return troubles.isEmpty()
+                ? shell.go("assemble", "assembly.checked")
+                : outcome.tell("assemble", "release", new Recorded.NotRecorded(troubles));
+    }
+
+    /** The same result with the names of part numbers in place of their ids. */
+    private Recorded named(Recorded recorded) {
+        return recorded instanceof Recorded.NotRecorded not
+                ? new Recorded.NotRecorded(not.troubles().stream()
+                        .map(one -> new Recorded.Trouble(
+                                one.subject().matches("[0-9a-f]{32}") ? names.product(one.subject()) : one.subject(),
+                                one.code(),
+                                one.hindrance()))
+                        .toList())
+                : recorded;
     }
 
     private @Nullable String record(
@@ -70,7 +100,7 @@ public class AssemblePage {
             return outcome.noPlace(place);
         }
         Optional<AssemblingItems.Scanned> scanned = scanned();
-        return scanned.isEmpty() ? null : outcome.tell("assemble", act, recording.apply(scanned.get()));
+        return scanned.isEmpty() ? null : outcome.tell("assemble", act, named(recording.apply(scanned.get())));
     }
 
     /** Reads one lot and quantity from each line; shows the first unreadable line as a fault. */
@@ -152,5 +182,21 @@ public class AssemblePage {
 
     public PlaceForm getPlace() {
         return place;
+    }
+
+    public String getChecked() {
+        return checked;
+    }
+
+    public void setChecked(@Nullable String checked) {
+        this.checked = checked == null ? "" : checked;
+    }
+
+    public String getWords() {
+        return words;
+    }
+
+    public void setWords(@Nullable String words) {
+        this.words = words == null ? "" : words;
     }
 }

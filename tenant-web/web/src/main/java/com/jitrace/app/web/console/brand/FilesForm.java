@@ -28,8 +28,12 @@ public class FilesForm implements Serializable {
     @Inject
     private Shell shell;
 
+    @Inject
+    private PartFilesForm part;
+
     private final List<FileRow> rows = new ArrayList<>();
     private String title = "";
+    private boolean published;
     private String language = "en";
     private transient @Nullable Part file;
 
@@ -60,6 +64,11 @@ public class FilesForm implements Serializable {
         if (chosen == null || isNothingChosen()) {
             return true;
         }
+        if (part.isShown() && !published) {
+            shell.refuse(shell.say("part.publish-first"));
+            return false;
+        }
+        published = false;
         String wrong = title.isBlank()
                 ? shell.say("product.no-file-title")
                 : rows.size() >= ProductData.MEDIA_MAX
@@ -123,5 +132,13 @@ public class FilesForm implements Serializable {
 
     public void setFile(@Nullable Part file) {
         this.file = file;
+    }
+
+    public boolean isPublished() {
+        return published;
+    }
+
+    public void setPublished(boolean published) {
+        this.published = published;
     }
 }

@@ -20,6 +20,7 @@ public class InvitePage {
     private final Shell shell;
     private String name = "";
     private String login = "";
+    private String trade = InvitingPartners.Trade.DISTRIBUTOR.name();
     private String reference = "";
     private String viewer = "";
     private List<String> others = List.of();
@@ -53,7 +54,7 @@ public class InvitePage {
     }
 
     public @Nullable String inviteNew() {
-        return told(inviting.inviteNew(name.trim(), login.trim()));
+        return told(inviting.inviteNew(name.trim(), login.trim(), InvitingPartners.Trade.valueOf(trade)));
     }
 
     public @Nullable String inviteKnown() {
@@ -119,5 +120,13 @@ public class InvitePage {
 
     public void setOthers(List<String> others) {
         this.others = List.copyOf(others);
+    }
+
+    public String getTrade() {
+        return trade;
+    }
+
+    public void setTrade(@Nullable String trade) {
+        this.trade = trade == null ? "" : trade;
     }
 }

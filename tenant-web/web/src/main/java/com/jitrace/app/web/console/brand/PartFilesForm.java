@@ -59,6 +59,10 @@ public class PartFilesForm {
         return row().isPresent();
     }
 
+    public String part() {
+        return row().map(found -> found.product().name()).orElse("");
+    }
+
     /** Product id of the part number. */
     public String getId() {
         return row().map(found -> found.product().id()).orElse("");

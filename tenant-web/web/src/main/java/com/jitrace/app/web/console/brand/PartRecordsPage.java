@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.ImportingRecords;
@@ -42,6 +43,7 @@ public class PartRecordsPage {
     private String offer = "";
     private String code = "";
     private String serial = "";
+    private String lot = "";
     private String certificate = "";
     private int pieces = 1;
     private boolean withDeviations;
@@ -175,7 +177,7 @@ public class PartRecordsPage {
             }
         }
         RegisteringParts.Outcome result = registering.register(
-                new RegisteringParts.Made(code, pieces, serial, certificate, new Measured(measured)),
+                new RegisteringParts.Made(code, pieces, serial, lot, certificate, new Measured(measured)),
                 place.where(),
                 withDeviations);
         if (result instanceof RegisteringParts.NotRegistered not) {
@@ -287,6 +289,14 @@ public class PartRecordsPage {
 
     public void setCode(@Nullable String code) {
         this.code = code == null ? "" : code;
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = lot == null ? "" : lot;
     }
 
     public String getSerial() {

@@ -24,7 +24,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Authorises one of the brand's partners. */
@@ -32,9 +31,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnersPage {
     private static final int DAYS_MAX = 3650;
-    private static final List<String> ACTS = List.of("receive", "ship", "sell", "return");
-    /** Further acts for suppliers, which are not preselected. */
-    private static final List<String> MORE_ACTS = List.of("commission", "pack", "unpack", "observe", "authorise");
+    private static final List<String> ACTS =
+            List.of("receive", "ship", "sell", "return", "commission", "pack", "unpack", "observe", "authorise");
 
     private final Partners partners;
     private final Authorising authorising;
@@ -46,7 +44,7 @@ public class PartnersPage {
     private Clock clock;
 
     private String partner = "";
-    private List<String> acts = ACTS;
+    private List<String> acts = List.of();
     private List<String> products = List.of();
     private List<String> countries = List.of();
     private String regions = "";
@@ -81,7 +79,7 @@ public class PartnersPage {
     }
 
     public List<Choice> actChoices() {
-        return Stream.concat(ACTS.stream(), MORE_ACTS.stream())
+        return ACTS.stream()
                 .map(act -> new Choice(act, shell.say("may." + act)))
                 .toList();
     }

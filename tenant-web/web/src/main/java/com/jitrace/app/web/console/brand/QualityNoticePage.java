@@ -2,9 +2,11 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.Claim;
 import com.jitrace.app.supply.quality.HandlingNotices;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.supply.quality.SendingClaims;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.web.console.layout.Shell;
@@ -31,6 +33,11 @@ public class QualityNoticePage {
     @Inject
     private TraceNames names;
 
+    @Inject
+    private SendingClaims sending;
+
+    private @Nullable List<Claim> claims;
+    private String days = String.valueOf(SendingClaims.USUAL_ANSWER_DAYS);
     private String reason = "";
     private String remedy = "";
     private String closing = "";
@@ -146,6 +153,27 @@ public class QualityNoticePage {
         return user.required().has(Role.BRAND_ADMIN);
     }
 
+    public List<Claim> claims() {
+        if (claims == null) {
+            claims = isGiven() ? List.of() : sending.of(id());
+        }
+        return claims;
+    }
+
+    public boolean isSendable() {
+        return notice().isOpen()
+                && notice().fromParty().isEmpty()
+                && claims().isEmpty()
+                && (isAdmin() || user.required().has(Role.BRAND_USER));
+    }
+
+    public @Nullable String send() {
+        SendingClaims.Outcome outcome = sending.send(id(), days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : 0);
+        return outcome == SendingClaims.Outcome.SENT
+                ? shell.go("qualitynotice", "quality.send.SENT") + "&id=" + id()
+                : shell.refuse(shell.say("quality.send." + outcome));
+    }
+
     public @Nullable String hold() {
         return tell(handling.hold(id()), "quality.hold-done");
     }
@@ -192,5 +220,13 @@ public class QualityNoticePage {
 
     public void setClosing(@Nullable String closing) {
         this.closing = closing == null ? "" : closing;
+    }
+
+    public String getDays() {
+        return days;
+    }
+
+    public void setDays(@Nullable String days) {
+        this.days = days == null ? "" : days;
     }
 }

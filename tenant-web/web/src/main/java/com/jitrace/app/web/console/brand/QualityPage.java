@@ -7,6 +7,7 @@ import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.GivingNotices;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.supply.quality.SendingClaims;
 import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,6 +25,11 @@ public class QualityPage {
     private final TraceNames names;
     private final CurrentUser user;
     private final Shell shell;
+
+    @Inject
+    private SendingClaims claims;
+
+    private boolean sent = true;
     private String of = "";
     private String words = "";
     private String remedy = "";
@@ -83,7 +89,11 @@ public class QualityPage {
         if (outcome instanceof GivingNotices.NotGiven not) {
             return shell.refuse(shell.say(not.code(), not.argument()));
         }
-        return shell.go("quality", "quality.done", ((GivingNotices.Given) outcome).items());
+        GivingNotices.Given given = (GivingNotices.Given) outcome;
+        boolean told = sent
+                && !isSupplier()
+                && claims.send(given.id(), SendingClaims.USUAL_ANSWER_DAYS) == SendingClaims.Outcome.SENT;
+        return shell.go("quality", told ? "quality.done-sent" : "quality.done", given.items());
     }
 
     public String getOf() {
@@ -116,5 +126,13 @@ public class QualityPage {
 
     public void setSeverity(@Nullable String severity) {
         this.severity = severity == null ? "" : severity;
+    }
+
+    public boolean isSent() {
+        return sent;
+    }
+
+    public void setSent(boolean sent) {
+        this.sent = sent;
     }
 }

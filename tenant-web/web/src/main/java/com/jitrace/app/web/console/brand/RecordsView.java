@@ -52,6 +52,8 @@ public class RecordsView {
     public record Row(
             String maker,
             String serial,
+            String lot,
+            List<PartFilesForm.Row> drawings,
             String written,
             List<Value> values,
             String commitment,
@@ -73,13 +75,20 @@ public class RecordsView {
         return new Row(
                 names.party(row.stored().authorParty()),
                 row.stored().serial(),
+                row.stored().lot(),
+                row.drawings().stream()
+                        .map(one -> new PartFilesForm.Row(
+                                one.title(), shell.say("part.file." + one.kind()), one.sha256(), address(one.sha256())))
+                        .toList(),
                 shell.minute(row.stored().writtenAt()),
                 values(row),
                 row.stored().commitment(),
                 certificate,
-                !certificate.isEmpty() && files.find(certificate).isPresent()
-                        ? "/console/partfile?hash=" + certificate
-                        : "");
+                address(certificate));
+    }
+
+    private String address(String hash) {
+        return !hash.isEmpty() && files.find(hash).isPresent() ? "/console/partfile?hash=" + hash : "";
     }
 
     private List<Value> values(ReadingRecords.Row row) {

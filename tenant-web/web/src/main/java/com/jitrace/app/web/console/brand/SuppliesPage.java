@@ -1,7 +1,12 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.PackingIntoCases;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.code.CaseLabel;
 import com.jitrace.app.supply.part.DrawingCodes;
+import com.jitrace.app.supply.part.PackingParts;
+import com.jitrace.app.supply.part.RegisteringParts;
 import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -14,7 +19,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +35,14 @@ public class SuppliesPage {
     private final MovementOutcome outcome;
     private final Shell shell;
 
+    @Inject
+    private RegisteringParts registering;
+
+    @Inject
+    private PackingParts packing;
+
+    private int each = 100;
+    private @Nullable Map<String, Long> cases;
     private String offer = "";
     private int count = 100;
     private String ref = "";
@@ -107,30 +122,75 @@ public class SuppliesPage {
     public @Nullable String fetch() {
         DrawingCodes.Fetch result = drawing.fetch(ref);
         if (result instanceof DrawingCodes.Fetched fetched) {
-            send(fetched);
+            send(
+                    fetched.ref() + ".csv",
+                    "text/csv; charset=utf-8",
+                    fetched.csv().getBytes(StandardCharsets.UTF_8));
             return null;
         }
         return shell.refuse(shell.say(result instanceof DrawingCodes.NotFetched not ? not.code() : "part.unknown"));
     }
 
-    private static void send(DrawingCodes.Fetched fetched) {
+    private static void send(String name, String type, byte[] content) {
         FacesContext faces = FacesContext.getCurrentInstance();
         ExternalContext answer = faces.getExternalContext();
         answer.responseReset();
-        answer.setResponseContentType("text/csv; charset=utf-8");
-        answer.setResponseHeader("Content-Disposition", "attachment; filename=\"" + fetched.ref() + ".csv\"");
+        answer.setResponseContentType(type);
+        answer.setResponseHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
         answer.setResponseHeader("Cache-Control", "no-store");
         try {
-            answer.getResponseOutputStream().write(fetched.csv().getBytes(StandardCharsets.UTF_8));
+            answer.getResponseOutputStream().write(content);
         } catch (IOException e) {
             throw new UncheckedIOException("the list could not be sent", e);
         }
         faces.responseComplete();
     }
 
-    public @Nullable String ship() {
+    /** The number of cases of a batch that have not arrived yet. */
+    public long cases(String batch) {
+        if (cases == null) {
+            cases = packing.cases().stream().collect(Collectors.groupingBy(CaseLabel::ref, Collectors.counting()));
+        }
+        return cases.getOrDefault(batch, 0L);
+    }
+
+    public @Nullable String labels(String batch) {
+        packing.labels(batch)
+                .ifPresentOrElse(
+                        pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),
+                        () -> shell.refuse(shell.say("part.no-cases")));
+        return null;
+    }
+
+    public @Nullable String pack() {
+        if (!isReady()) {
+            return null;
+        }
+        PackingIntoCases.Outcome result = packing.pack(range.selection(), each, place.where());
+        if (result instanceof PackingIntoCases.Packed packed) {
+            return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
+        }
+        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) result;
+        if (stopped.cases() > 0) {
+            shell.refuse(shell.say("cases.stopped", stopped.cases()));
+        }
+        return outcome.tell("supplies", "pack", new Recorded.NotRecorded(stopped.troubles()));
+    }
+
+    /** Whether the place is known and each chosen part is registered; otherwise the fault is shown. */
+    private boolean isReady() {
         if (place.unread()) {
-            return outcome.noPlace(place);
+            outcome.noPlace(place);
+            return false;
+        }
+        OptionalInt missing = registering.firstUnregistered(range.selection());
+        missing.ifPresent(index -> shell.refuse(shell.say("part.not-registered", range.getBatch(), index + 1)));
+        return missing.isEmpty();
+    }
+
+    public @Nullable String ship() {
+        if (!isReady()) {
+            return null;
         }
         Optional<SelectItem> known = manufacturers().stream()
                 .filter(one -> one.getValue().equals(to))
@@ -178,5 +238,13 @@ public class SuppliesPage {
 
     public void setTo(@Nullable String to) {
         this.to = to == null ? "" : to;
+    }
+
+    public int getEach() {
+        return each;
+    }
+
+    public void setEach(int each) {
+        this.each = each;
     }
 }

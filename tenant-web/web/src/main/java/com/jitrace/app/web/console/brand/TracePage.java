@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.supply.trace.ImpactSummary;
 import com.jitrace.app.supply.trace.Node;
+import com.jitrace.app.supply.trace.ReadingWarnings;
 import com.jitrace.app.supply.trace.Standings;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TracingParts;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class TracePage {
     private static final String FORWARD = "forward";
+    private static final int LINKED_ITEMS_MAX = 8;
 
     private final TracingParts tracing;
     private final TraceNames names;
@@ -42,8 +44,16 @@ public class TracePage {
     @Inject
     private WayView ways;
 
+    @Inject
+    private DecisionsView decided;
+
+    @Inject
+    private ReadingWarnings warned;
+
     // cached, because Faces asks for a list several times
     private @Nullable List<Step> way;
+    private @Nullable List<DecisionsView.Line> decisions;
+    private @Nullable Map<Integer, ReadingWarnings.Warning> warnings;
     private @Nullable List<RecordsView.Row> recorded;
     private @Nullable Optional<Trace> trace;
     private @Nullable Optional<ImpactSummary> reach;
@@ -67,7 +77,9 @@ public class TracePage {
             String lot,
             String place,
             String bond,
-            boolean sealed) {}
+            boolean sealed,
+            ReadingWarnings.Warning warning,
+            List<String> further) {}
 
     public String of() {
         return shell.parameter("of").trim();
@@ -102,15 +114,44 @@ public class TracePage {
     /** The records of the item at which the trace starts. */
     public List<RecordsView.Row> records() {
         if (recorded == null) {
-            recorded = trace().map(Trace::nodes).orElse(List.of()).stream()
-                    .filter(node -> node.depth() == 0 && node.content() instanceof Node.Items)
-                    .map(node -> ((Node.Items) node.content()).items())
-                    .filter(items -> items.count() == 1)
-                    .findFirst()
-                    .map(item -> records.of(item.ref(), item.span().first()))
+            recorded = start().map(item ->
+                            records.of(item.items().ref(), item.items().span().first()))
                     .orElse(List.of());
         }
         return recorded;
+    }
+
+    public List<DecisionsView.Line> decisions() {
+        if (decisions == null) {
+            decisions = start().map(decided::of).orElse(List.of());
+        }
+        return decisions;
+    }
+
+    private Optional<Node.Items> start() {
+        return trace().map(Trace::nodes).orElse(List.of()).stream()
+                .filter(node -> node.depth() == 0 && node.content() instanceof Node.Items)
+                .map(node -> (Node.Items) node.content())
+                .filter(items -> items.count() == 1)
+                .findFirst();
+    }
+
+    private ReadingWarnings.Warning warning(Node node) {
+        if (warnings == null) {
+            warnings = warned.of(trace().orElseThrow());
+        }
+        return warnings.getOrDefault(node.id(), new ReadingWarnings.Warning(0, 0));
+    }
+
+    /** The names of the items after the first of a short stop, so that each can be opened. */
+    private static List<String> further(Node node) {
+        return node.depth() > 0 && node.content() instanceof Node.Items stop && stop.count() <= LINKED_ITEMS_MAX
+                ? IntStream.rangeClosed(
+                                stop.items().span().first() + 1,
+                                stop.items().span().last())
+                        .mapToObj(index -> stop.items().ref() + "/" + index)
+                        .toList()
+                : List.of();
     }
 
     public record Step(String what, String who, String where, String when, String jump) {}
@@ -210,7 +251,9 @@ public class TracePage {
                 items != null ? items.lot() : node.content() instanceof Node.Pieces pieces ? pieces.lot() : "",
                 items == null ? "" : names.place(items.standings().common(Standings.Standing::place)),
                 bond(node),
-                node.content() instanceof Node.Sealed);
+                node.content() instanceof Node.Sealed,
+                warning(node),
+                further(node));
     }
 
     private String label(Node node) {

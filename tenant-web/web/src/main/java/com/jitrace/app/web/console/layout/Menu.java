@@ -32,9 +32,9 @@ final class Menu {
             case BRAND_ADMIN, BRAND_USER ->
                 List.of(
                         new Section("overview", "home", "home", "numbers", "approvals"),
-                        new Section("products", "box", "products", "parts", "bill"),
+                        new Section("products", "box", "products", "parts", "bill", "suppliers"),
                         new Section("codes", "code", "codes"),
-                        new Section("goods", "truck", "goods", "units", "incoming", "receive", "assemble"),
+                        new Section("goods", "truck", "goods", "units", "incoming", "receive", "aside", "assemble"),
                         new Section("partners", "people", "partners"),
                         new Section("alerts", "bell", "reports", "quality", "recalls", "trace"));
             case DISTRIBUTOR ->
@@ -51,7 +51,7 @@ final class Menu {
                         new Section("notices", "bell", "quality"));
             case CLERK ->
                 List.of(
-                        new Section("receive", "cam", "receive"),
+                        new Section("receive", "cam", "receive", "aside"),
                         new Section("assemble", "tool", "assemble"),
                         TRACE,
                         TODAY);
@@ -66,7 +66,7 @@ final class Menu {
                 List.of(
                         new Section("search", "find", "search"),
                         TRACE,
-                        new Section("reports", "say", "reports", "quality"),
+                        new Section("reports", "say", "reports", "quality", "suppliers"),
                         new Section("log", "lock", "security"));
         };
     }

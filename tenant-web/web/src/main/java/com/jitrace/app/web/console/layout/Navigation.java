@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class Navigation {
     /** Pages about one thing, with the list to which they belong. */
-    private static final Map<String, String> BELOW =
-            Map.of("product", "products", "item", "goods", "import", "goods", "qualitynotice", "quality");
+    private static final Map<String, String> BELOW = Map.of(
+            "product", "products", "item", "goods", "import", "goods", "qualitynotice", "quality", "claim", "quality");
 
     /** @param pages all that it leads to, separated by blanks */
     public record MenuLink(String page, String label, String icon, String pages, boolean current) {}

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.receiving;
 
+import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.supply.receiving.GateRequest;
@@ -67,15 +68,30 @@ public class GatesPage {
         if (plan != Sampling.Plan.NONE && (n < 1 || n > Sampling.N_MAX)) {
             return shell.refuse(shell.say("receiving.gate-sampling", Sampling.N_MAX));
         }
+        List<String> regions = regions();
+        if (regions.size() > 1) {
+            return shell.refuseAt("region", shell.say("goods.place-which", region, String.join("; ", regions)));
+        }
         OpeningGates.Opening opening = gates.open(new GateRequest(
                 name,
-                Regions.read(region).orElse(region.trim()),
+                regions.isEmpty() ? region.trim() : regions.getFirst(),
                 site,
                 Set.of(products),
                 plan == Sampling.Plan.NONE ? Sampling.NOTHING : new Sampling(plan, n)));
         return opening instanceof OpeningGates.Opened
                 ? shell.go("gates", "receiving.gate-opened", name)
                 : shell.refuse(shell.say(((OpeningGates.NotOpened) opening).code()));
+    }
+
+    /** The typed region, else the regions with a city of that name. */
+    private List<String> regions() {
+        return Regions.read(region)
+                .map(List::of)
+                .orElseGet(() -> Cities.called(region).stream()
+                        .map(Cities.City::region)
+                        .filter(code -> !code.isEmpty())
+                        .distinct()
+                        .toList());
     }
 
     public @Nullable String close(String gate) {

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.Decision;
+import com.jitrace.app.supply.receiving.Finding;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.PartUnit;
@@ -19,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,17 @@ public class ReceivePage {
             "live.signed-out",
             "live.failed",
             "live.no-camera",
+            "live.measure-first",
+            "live.sample-good",
+            "live.to-measure",
+            "errand.MEASURE",
+            "errand.FETCH",
+            "errand.SAMPLE",
+            "errand.TAKE_OUT",
+            "finding.maker",
+            "finding.maker-missing",
+            "finding.gate",
+            "finding.gate-missing",
             "put-aside",
             "unit-parts",
             "target",
@@ -126,7 +139,7 @@ public class ReceivePage {
                 scanning.scan(getGate(), List.of(ScanRequest.of(seen))).get(0);
         code = "";
         if (judged instanceof ScanningParts.Decided done) {
-            answer = answer(done.scan());
+            answer = answer(done.scan(), done.findings());
         } else if (judged instanceof ScanningParts.MeasurementsAsked) {
             answer = new Answer(
                     "MEASURE",
@@ -140,12 +153,20 @@ public class ReceivePage {
         return null;
     }
 
-    private Answer answer(GateScan scan) {
+    private Answer answer(GateScan scan, List<Finding> findings) {
         return new Answer(
                 scan.decision().name(),
                 sign(scan.decision()),
                 shell.say("receiving.decision." + scan.decision()),
-                sentences(scan),
+                Stream.concat(
+                                sentences(scan).stream(),
+                                findings.stream()
+                                        .map(one -> shell.say(
+                                                one.textKey(),
+                                                one.deviation().name(),
+                                                one.deviation().found(),
+                                                one.deviation().expected())))
+                        .toList(),
                 scan.seen());
     }
 
@@ -222,15 +243,15 @@ public class ReceivePage {
         for (Reason reason : OF_UNITS) {
             words = words.with("unit." + reason, raw("receiving.unit." + reason));
         }
-        for (String decision : List.of("ACCEPT", "QUARANTINE", "REJECT", "MEASURE")) {
+        for (String decision : List.of("ACCEPT", "QUARANTINE", "REJECT", "MEASURE", "SAMPLED")) {
             words = words.with("decision." + decision, raw("receiving.decision." + decision));
         }
         return words.toString();
     }
 
-    /** The text with "{0}" unchanged, which the script replaces. */
+    /** The text with its placeholders unchanged, which the script replaces. */
     private String raw(String key) {
-        return shell.say(key, "{0}");
+        return shell.say(key, "{0}", "{1}", "{2}");
     }
 
     public String getCode() {

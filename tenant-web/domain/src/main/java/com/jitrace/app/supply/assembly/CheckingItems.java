@@ -1,0 +1,92 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.capture.AssemblySnapshot;
+import com.jitrace.app.goods.capture.Obstacle;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Records the final check of built items, after which they may leave, and reads what was done with an item. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class CheckingItems {
+    private final Databases databases;
+    private final AssemblyRecorder building;
+    private final UnfinishedItems unfinished;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    CheckingItems(
+            Databases databases, AssemblyRecorder building, UnfinishedItems unfinished, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.building = building;
+        this.unfinished = unfinished;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** Releases all these items or none; returns what speaks against it. */
+    public List<Recorded.Trouble> release(List<String> codes, String words) {
+        if (codes.isEmpty() || codes.size() > AssemblingItems.CODES_MAX) {
+            return List.of(new Recorded.Trouble("", "assembly.check-items"));
+        }
+        if (words.length() > BenchStep.WORDS_CHARACTERS_MAX) {
+            return List.of(new Recorded.Trouble("", "receiving.words"));
+        }
+        SignedIn who = user.required();
+        AssemblySnapshot bench = building.look(codes.getFirst(), codes, List.of());
+        return databases.of(who.organisation(), session -> {
+            List<Recorded.Trouble> troubles = Stream.concat(
+                            bench.troubles().stream().distinct(),
+                            bench.parts().stream()
+                                    .flatMap(
+                                            item -> fault(session, item)
+                                                    .map(code -> new Recorded.Trouble(item.code(), code))
+                                                    .stream()))
+                    .toList();
+            if (troubles.isEmpty()) {
+                bench.parts()
+                        .forEach(item -> new BenchStep(
+                                        BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis())
+                                .keep(session, item));
+            }
+            return troubles;
+        });
+    }
+
+    private Optional<String> fault(Session session, AssemblySnapshot.Piece item) {
+        if (item.state().status().equals(ItemState.ISSUED)) {
+            return Optional.of("assembly.check-not-built");
+        }
+        if (!item.held() || !item.state().status().equals(ItemState.RELEASED)) {
+            return Optional.of("assembly.item-not-here");
+        }
+        Obstacle obstacle = unfinished
+                .among(session, "sell", item.ref(), new Run.Span(item.index(), item.index()))
+                .get(item.index());
+        if (obstacle == null) {
+            return Optional.of("assembly.check-needless");
+        }
+        return obstacle == Obstacle.INCOMPLETE ? Optional.of("assembly.check-incomplete") : Optional.empty();
+    }
+
+    /** Oldest first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<BenchStep> steps(String ref, int index) {
+        return databases.of(user.required().organisation(), session -> BenchStep.of(session, ref, index));
+    }
+}

@@ -1,0 +1,144 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.capture.AssemblySnapshot;
+import com.jitrace.app.goods.capture.Lots;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.receiving.BlockedParts;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Assemble;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Turns "so many pieces of a supplier's lot" into parts: such pieces have codes on the chain, but need not carry them. */
+@ApplicationScoped
+class LotPicker {
+    private static final int DECISIONS_MAX = 200;
+
+    /**
+     * The bench with codes in place of the suppliers' lots.
+     *
+     * @param products the part numbers of these lots
+     */
+    record Picked(AssemblingItems.Scanned scanned, Set<String> products, List<Recorded.Trouble> troubles) {}
+
+    private final ReadModel model;
+    private final Lots lots;
+    private final CodeLookup codes;
+    private final Outbox outbox;
+
+    @Inject
+    LotPicker(ReadModel model, Lots lots, CodeLookup codes, Outbox outbox) {
+        this.model = model;
+        this.lots = lots;
+        this.codes = codes;
+        this.outbox = outbox;
+    }
+
+    /** Picks the first usable pieces in the brand's stock. */
+    Picked fromStock(Session session, Party brand, AssemblingItems.Scanned scanned) {
+        return pick(session, brand, scanned, ref -> usable(session, brand, ref));
+    }
+
+    /** Picks pieces that are in the item. */
+    Picked fromItem(Session session, Party brand, AssemblingItems.Scanned scanned, AssemblySnapshot.Piece item) {
+        return pick(session, brand, scanned, ref -> {
+            BitSet inside = new BitSet();
+            Sql.of(
+                            "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
+                            item.ref(),
+                            item.index(),
+                            ref)
+                    .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))
+                    .forEach(span -> inside.set(span.first(), span.last() + 1));
+            return inside;
+        });
+    }
+
+    private Picked pick(
+            Session session, Party brand, AssemblingItems.Scanned scanned, Function<String, BitSet> source) {
+        List<String> parts = new ArrayList<>(scanned.parts());
+        List<AssemblyRecorder.Amount> counted = new ArrayList<>();
+        Set<String> products = new HashSet<>();
+        List<Recorded.Trouble> troubles = new ArrayList<>();
+        Map<String, BitSet> available = new HashMap<>();
+        for (AssemblyRecorder.Amount amount : scanned.counted()) {
+            List<StoredRecord> records =
+                    lots.labelled(session, amount.lot().trim()).isEmpty()
+                            ? new Parts(session).numbered(amount.lot().trim())
+                            : List.of();
+            if (records.isEmpty()) {
+                counted.add(amount);
+                continue;
+            }
+            long wanted = parts.size() + amount.quantity();
+            for (StoredRecord record : records) {
+                BitSet free = available.computeIfAbsent(record.ref(), source);
+                int[] taken = IntStream.rangeClosed(record.first(), record.last())
+                        .filter(free::get)
+                        .limit(Math.max(0, Math.min(wanted, AssemblingItems.CODES_MAX) - parts.size()))
+                        .toArray();
+                if (taken.length > 0) {
+                    Arrays.stream(taken).forEach(free::clear);
+                    codes.codes(session, brand.tenant(), record.ref(), Arrays.stream(taken))
+                            .forEach(code -> parts.add(code.value()));
+                    products.add(record.productId());
+                }
+            }
+            if (records.stream()
+                            .map(record -> record.authorParty() + record.productId())
+                            .distinct()
+                            .count()
+                    > 1) {
+                troubles.add(new Recorded.Trouble(amount.lot(), "assembly.several-lots"));
+            } else if (parts.size() < wanted) {
+                troubles.add(new Recorded.Trouble(amount.lot(), "assembly.lot-short"));
+            }
+        }
+        return new Picked(new AssemblingItems.Scanned(scanned.item(), parts, counted), products, troubles);
+    }
+
+    private BitSet usable(Session session, Party brand, String ref) {
+        BitSet free = new BitSet();
+        BlockedParts blocked = new BlockedParts(session, model);
+        String product =
+                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+        for (Run run : model.runs(session, ref)) {
+            ItemState state = run.state();
+            if (state.status().equals(ItemState.RELEASED)
+                    && state.custodian().equals(brand.id())
+                    && state.addressee().isEmpty()) {
+                free.set(run.first(), run.last() + 1);
+                blocked.either(product, ref, run).stream().forEach(bit -> free.clear(run.first() + bit));
+            }
+        }
+        // the pieces of the previous item may not be on the chain yet
+        outbox.onTheirWay(session, DECISIONS_MAX).stream()
+                .flatMap(List::stream)
+                .filter(Assemble.class::isInstance)
+                .flatMap(statement -> ((Assemble) statement).parts().items().stream())
+                .filter(some -> some.batch().equals(ref))
+                .forEach(some -> some.ranges().ranges().forEach(range -> free.clear(range.first(), range.last() + 1)));
+        return free;
+    }
+}

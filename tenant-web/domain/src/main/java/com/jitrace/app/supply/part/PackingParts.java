@@ -1,0 +1,123 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.goods.capture.Commissioning;
+import com.jitrace.app.goods.capture.NumberingUnits;
+import com.jitrace.app.goods.capture.PackingIntoCases;
+import com.jitrace.app.goods.capture.PackingItems;
+import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.capture.Sscc;
+import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.CaseLabel;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets a supplier pack registered parts into cases, which get SSCCs from the manufacturer's prefix, and print their labels. */
+@ApplicationScoped
+@Allowed(Role.SUPPLIER)
+public class PackingParts {
+    private static final int LABELS_MAX = 2_400;
+
+    private final PackingItems packing;
+    private final NumberingUnits numbers;
+    private final Commissioning batches;
+    private final Databases databases;
+    private final CurrentUser user;
+
+    @Inject
+    private Organisations organisations;
+
+    @Inject
+    private UnitLabels labels;
+
+    @Inject
+    private BaseUrl base;
+
+    @Inject
+    PackingParts(
+            PackingItems packing,
+            NumberingUnits numbers,
+            Commissioning batches,
+            Databases databases,
+            CurrentUser user) {
+        this.packing = packing;
+        this.numbers = numbers;
+        this.batches = batches;
+        this.databases = databases;
+        this.user = user;
+    }
+
+    /** @param each parts in a case; the last case may have fewer */
+    public PackingIntoCases.Outcome pack(Selection.Range parts, int each, Optional<PlaceInput> where) {
+        Optional<IssuedItem> batch = batches.locateFirst(user.required().organisation(), parts.ref());
+        if (batch.isEmpty()
+                || parts.first() < 0
+                || parts.first() > parts.last()
+                || parts.last() >= batch.get().batchCount()) {
+            return refused("capture.range");
+        }
+        if (each < 1 || (parts.last() - parts.first()) / each >= PackingIntoCases.CASES_MAX) {
+            return refused("cases.size");
+        }
+        int cases = 0;
+        for (long first = parts.first(); first <= parts.last(); first += each) {
+            Selection inside =
+                    new Selection.Range(parts.ref(), (int) first, (int) Math.min(first + each - 1, parts.last()));
+            if (packing.pack(
+                            inside,
+                            Optional.empty(),
+                            numbers.nextOf(batch.get().brand()).map(Sscc::value),
+                            where)
+                    instanceof PackingItems.NotPacked not) {
+                return new PackingIntoCases.Stopped(cases, not.troubles());
+            }
+            cases++;
+        }
+        return new PackingIntoCases.Packed(parts.last() - parts.first() + 1, cases, "");
+    }
+
+    private static PackingIntoCases.Outcome refused(String code) {
+        return new PackingIntoCases.Stopped(0, List.of(new Recorded.Trouble("", code)));
+    }
+
+    /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */
+    public List<CaseLabel> cases() {
+        OrganisationId self = user.required().organisation();
+        List<String> parties =
+                organisations.parties(self).stream().map(Party::id).toList();
+        return databases.of(
+                self,
+                session -> Sql.of(
+                                "SELECT unit, ref, MIN(first_index) AS lowest, MAX(last_index) FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
+                                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, lowest LIMIT ?",
+                                parties,
+                                LABELS_MAX)
+                        .list(
+                                session,
+                                row -> new CaseLabel(
+                                        labels.sscc(session, row.getString(1)).orElse(row.getString(1)),
+                                        row.getString(2),
+                                        row.getInt(3),
+                                        row.getInt(4))));
+    }
+
+    /** The labels of these cases of one batch as PDF; empty when there are none. */
+    public Optional<byte[]> labels(String ref) {
+        return Optional.of(cases().stream().filter(one -> one.ref().equals(ref)).toList())
+                .filter(some -> !some.isEmpty())
+                .map(some -> CaseLabel.sheets(some, base));
+    }
+}

@@ -1,0 +1,193 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.supply.part.Customers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Lets a manufacturer order parts with a due day, and the supplier answer with the day that it can keep. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class OrderingParts {
+    public static final int NUMBER_CHARACTERS_MAX = 40;
+    private static final int AHEAD_YEARS_MAX = 10;
+    private static final String SUPPLIERS_PAGE = "/console/deliveries.xhtml";
+
+    /** The result of a change. */
+    public enum Outcome {
+        DONE,
+        NOT_GRANTED,
+        NUMBER,
+        NUMBER_TAKEN,
+        PIECES,
+        DAY,
+        NOT_OPEN
+    }
+
+    private final Databases databases;
+    private final Customers customers;
+    private final Notifications notifications;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    OrderingParts(
+            Databases databases, Customers customers, Notifications notifications, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.customers = customers;
+        this.notifications = notifications;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** Orders from a supplier to which codes of the part number are granted, and tells it. */
+    public Outcome order(PartOrder.Key key, int pieces, LocalDate due) {
+        if (key.number().isBlank() || key.number().length() > NUMBER_CHARACTERS_MAX) {
+            return Outcome.NUMBER;
+        } else if (pieces < 1 || pieces > Allotting.CODES_MAX) {
+            return Outcome.PIECES;
+        } else if (!isAhead(due)) {
+            return Outcome.DAY;
+        }
+        SignedIn who = user.required();
+        return told(key, "part.ordered", databases.of(who.organisation(), session -> {
+            if (Sql.of(
+                            "SELECT id FROM part_allotment WHERE party_id = ? AND product_id = ? FOR UPDATE",
+                            Sql.ascii(key.party()),
+                            Sql.ascii(key.product()))
+                    .texts(session)
+                    .isEmpty()) {
+                return Outcome.NOT_GRANTED;
+            }
+            if (find(session, key).isPresent()) {
+                return Outcome.NUMBER_TAKEN;
+            }
+            Sql.of(
+                            "INSERT INTO part_order (party_id, product_id, number, pieces, due_day, ordered_by, ordered_at) VALUES (?)",
+                            List.of(
+                                    key.party(),
+                                    key.product(),
+                                    key.number(),
+                                    pieces,
+                                    due.toEpochDay(),
+                                    who.accountId(),
+                                    clock.millis()))
+                    .execute(session);
+            return Outcome.DONE;
+        }));
+    }
+
+    /** Cancels what is not delivered yet. */
+    public Outcome cancel(PartOrder.Key key) {
+        return told(
+                key,
+                "part.order-cancelled",
+                databases.of(
+                        user.required().organisation(),
+                        session -> change(session, key, Sql.of("cancelled_at = ?", clock.millis()))));
+    }
+
+    /** The supplier's answer. The due day stays as it was ordered. */
+    @Allowed(Role.SUPPLIER)
+    public Outcome promise(PartOrder.Key key, LocalDate day) {
+        if (!isAhead(day)) {
+            return Outcome.DAY;
+        }
+        NewNotification news = new NewNotification(
+                "part.promised",
+                user.required().organisationName() + " · " + key.number() + " · " + day,
+                "/console/suppliers.xhtml");
+        return customers
+                .<Outcome>each((session, customer) -> {
+                    if (!customer.party().equals(key.party())
+                            || change(session, key, Sql.of("promised_day = ?", day.toEpochDay())) != Outcome.DONE) {
+                        return List.of();
+                    }
+                    Sql.of("SELECT ordered_by FROM part_order WHERE ?", key.condition())
+                            .texts(session)
+                            .forEach(account -> notifications.tell(session, account, news));
+                    return List.of(Outcome.DONE);
+                })
+                .stream()
+                .findFirst()
+                .orElse(Outcome.NOT_OPEN);
+    }
+
+    /** The manufacturer's orders, late ones first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<PartOrder> placed() {
+        return databases.of(
+                user.required().organisation(),
+                session -> PartOrder.list(session, Sql.of("s.name"), Sql.of("TRUE"), today()));
+    }
+
+    /** The number of orders that are late. */
+    public long late() {
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> PartOrder.list(
+                                session,
+                                Sql.of("s.name"),
+                                Sql.of("o.filled = 0 AND o.due_day < ?", today().toEpochDay()),
+                                today()))
+                .stream()
+                .filter(PartOrder::isOpen)
+                .count();
+    }
+
+    /** The orders that the signed-in supplier got. */
+    @Allowed(Role.SUPPLIER)
+    public List<PartOrder> received() {
+        return customers.each((session, customer) -> PartOrder.list(
+                session, Sql.of("?", customer.name()), Sql.of("o.party_id = ?", customer.party()), today()));
+    }
+
+    private Outcome change(Session session, PartOrder.Key key, Sql change) {
+        if (find(session, key).filter(PartOrder::isOpen).isEmpty()) {
+            return Outcome.NOT_OPEN;
+        }
+        Sql.of("UPDATE part_order SET ? WHERE ?", change, key.condition()).execute(session);
+        return Outcome.DONE;
+    }
+
+    private Optional<PartOrder> find(Session session, PartOrder.Key key) {
+        return PartOrder.list(
+                        session,
+                        Sql.of("s.name"),
+                        Sql.of("o.id IN (SELECT id FROM part_order WHERE ?)", key.condition()),
+                        today())
+                .stream()
+                .findFirst();
+    }
+
+    private Outcome told(PartOrder.Key key, String kind, Outcome outcome) {
+        if (outcome == Outcome.DONE) {
+            customers.tellSupplier(key.party(), kind, key.number(), SUPPLIERS_PAGE);
+        }
+        return outcome;
+    }
+
+    /** Yesterday counts too, because it is still today west of Greenwich. */
+    private boolean isAhead(LocalDate day) {
+        return !day.isBefore(today().minusDays(1)) && day.isBefore(today().plusYears(AHEAD_YEARS_MAX));
+    }
+
+    private LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+    }
+}

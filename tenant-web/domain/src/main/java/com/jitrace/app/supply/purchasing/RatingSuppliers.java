@@ -1,0 +1,201 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.receiving.BlockedParts;
+import com.jitrace.app.supply.receiving.GateScan;
+import com.jitrace.app.supply.receiving.ListingAside;
+import com.jitrace.app.supply.receiving.Reason;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** Sums up each part number of each supplier. A piece counts for the supplier that drew its code. */
+@ApplicationScoped
+public class RatingSuppliers {
+    private static final Duration NEW_FOR = Duration.ofDays(7);
+    private static final String PLACES = """
+        SELECT CASE WHEN status = 'released' AND addressee = ? THEN 'coming'
+                    WHEN status = 'released' AND custodian = ? AND addressee = '' THEN 'here' ELSE status END AS place_of, SUM(items)
+        FROM rm_holding WHERE ref IN (?) GROUP BY place_of""";
+
+    /** Pieces of a part number that a manufacturer holds back or has recalled. */
+    public record Stopped(String customer, String part, long held, long recalled) {}
+
+    private record Supply(String party, String supplier, String product, String part, List<String> refs) {}
+
+    private record Blocked(long held, long recalled, long inStock) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final OrderingParts orders;
+    private final CurrentUser user;
+
+    @Inject
+    private Customers customers;
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    RatingSuppliers(
+            Databases databases, Organisations organisations, ReadModel model, OrderingParts orders, CurrentUser user) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.model = model;
+        this.orders = orders;
+        this.user = user;
+    }
+
+    /** By the names of part and supplier. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<SupplyFigures> all() {
+        OrganisationId self = user.required().organisation();
+        String brand = organisations.findParty(self, self).map(Party::id).orElse("");
+        List<PartOrder> placed = orders.placed();
+        return databases.of(self, session -> {
+            BlockedParts marks = new BlockedParts(session, model);
+            return supplies(session, Sql.of("TRUE")).stream()
+                    .map(supply -> {
+                        Blocked blocked = blocked(session, marks, supply, brand);
+                        return new SupplyFigures(
+                                supply.supplier(),
+                                supply.part(),
+                                whereabouts(session, supply, brand, blocked),
+                                quality(session, supply),
+                                placed.stream()
+                                        .filter(order -> order.key().party().equals(supply.party())
+                                                && order.key().product().equals(supply.product()))
+                                        .toList());
+                    })
+                    .toList();
+        });
+    }
+
+    /** What the signed-in supplier's manufacturers hold back or have recalled of its parts. It is not told where they are. */
+    @Allowed(Role.SUPPLIER)
+    public List<Stopped> stopped() {
+        return stopped(Sql.of("TRUE"));
+    }
+
+    /** The same for the part numbers with a hold or recall of the last seven days. */
+    @Allowed(Role.SUPPLIER)
+    public List<Stopped> newlyStopped() {
+        long since = clock.millis() - NEW_FOR.toMillis();
+        return stopped(Sql.of(
+                "EXISTS (SELECT 1 FROM part_draw d, (SELECT target FROM part_hold WHERE placed_at > ? UNION SELECT target FROM rm_recall WHERE block_time > ?) n"
+                        + " WHERE d.allotment_id = a.id AND n.target IN (d.ref, a.product_id))",
+                since,
+                since));
+    }
+
+    private List<Stopped> stopped(Sql wanted) {
+        return customers.each((session, customer) -> {
+            BlockedParts marks = new BlockedParts(session, model);
+            return supplies(session, Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
+                    .map(supply -> {
+                        Blocked blocked = blocked(session, marks, supply, customer.brandParty());
+                        return new Stopped(customer.name(), supply.part(), blocked.held(), blocked.recalled());
+                    })
+                    .filter(one -> one.held() + one.recalled() > 0)
+                    .toList();
+        });
+    }
+
+    private static List<Supply> supplies(Session session, Sql wanted) {
+        return Sql.of(
+                        "SELECT a.party_id, s.name, a.product_id, p.name, a.id FROM part_allotment a JOIN partner s ON s.party_id = a.party_id"
+                                + " JOIN product p ON p.id = a.product_id WHERE ? ORDER BY p.name, s.name",
+                        wanted)
+                .list(
+                        session,
+                        row -> new Supply(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4),
+                                Sql.of("SELECT ref FROM part_draw WHERE allotment_id = ?", row.getString(5))
+                                        .texts(session)));
+    }
+
+    private Blocked blocked(Session session, BlockedParts marks, Supply supply, String brand) {
+        long held = 0;
+        long recalled = 0;
+        long inStock = 0;
+        for (String ref : supply.refs()) {
+            for (Run run : marks.mayConcern(supply.product(), ref) ? model.runs(session, ref) : List.<Run>of()) {
+                ItemState state = run.state();
+                if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED)
+                        .contains(state.status())) {
+                    held += marks.held(ref, run).cardinality();
+                    recalled += marks.recalled(supply.product(), ref, run).cardinality();
+                }
+                if (state.status().equals(ItemState.RELEASED)
+                        && state.custodian().equals(brand)
+                        && state.addressee().isEmpty()) {
+                    inStock += marks.either(supply.product(), ref, run).cardinality();
+                }
+            }
+            session.clear();
+        }
+        return new Blocked(held, recalled, inStock);
+    }
+
+    private static SupplyFigures.Whereabouts whereabouts(
+            Session session, Supply supply, String brand, Blocked blocked) {
+        Map<String, Long> places = Sql.of(PLACES, brand, brand, supply.refs()).sums(session);
+        long atGate = Sql.of(
+                        "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
+                        ListingAside.lying(brand),
+                        supply.refs())
+                .number(session);
+        long sentBack = Sql.of(
+                        "SELECT COUNT(*) FROM ? WHERE p.state = 'RETURNED' AND p.ref IN (?) AND r.status = 'released' AND r.addressee <> ?",
+                        ListingAside.WITH_RUNS,
+                        supply.refs(),
+                        brand)
+                .number(session);
+        return new SupplyFigures.Whereabouts(
+                places.getOrDefault("coming", 0L) - atGate,
+                atGate,
+                places.getOrDefault("here", 0L) - blocked.inStock(),
+                blocked.inStock(),
+                places.getOrDefault(ItemState.CONSUMED, 0L),
+                places.getOrDefault(ItemState.DESTROYED, 0L),
+                sentBack);
+    }
+
+    private static SupplyFigures.Quality quality(Session session, Supply supply) {
+        Map<String, Long> judged = Sql.of(
+                        "SELECT refused_for, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY refused_for",
+                        supply.refs())
+                .sums(session);
+        Map<Reason, Long> refused = new TreeMap<>();
+        judged.forEach((reasons, pieces) -> GateScan.reasons(reasons).stream()
+                .filter(Reason::isAgainstPart)
+                .findFirst()
+                .ifPresent(reason -> refused.merge(reason, pieces, Long::sum)));
+        return new SupplyFigures.Quality(
+                judged.values().stream().mapToLong(Long::longValue).sum(),
+                refused.entrySet().stream()
+                        .map(one -> new SupplyFigures.Refused(one.getKey(), one.getValue()))
+                        .toList());
+    }
+}

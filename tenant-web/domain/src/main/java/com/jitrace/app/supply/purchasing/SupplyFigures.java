@@ -1,0 +1,63 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.supply.receiving.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The numbers for one part number of one supplier, in pieces.
+ *
+ * @param partner the name of the other side
+ */
+public record SupplyFigures(String partner, String part, Whereabouts pieces, Quality quality, List<PartOrder> orders) {
+    /**
+     * Where the pieces are; no piece is in two of these.
+     *
+     * @param blocked in the works, but held or recalled
+     */
+    public record Whereabouts(
+            long onTheWay, long atGate, long usable, long blocked, long builtIn, long scrapped, long sentBack) {}
+
+    /**
+     * What was found.
+     *
+     * @param judged pieces that a gate accepted or refused
+     * @param refusals pieces by the first reason against them, also when a person let them in afterwards
+     */
+    public record Quality(long judged, List<Refused> refusals) {
+        public long refused() {
+            return refusals.stream().mapToLong(Refused::pieces).sum();
+        }
+    }
+
+    public record Refused(Reason reason, long pieces) {}
+
+    public long ordered() {
+        return orders.stream().mapToLong(PartOrder::missing).sum();
+    }
+
+    public long late() {
+        return orders.stream()
+                .filter(order -> order.state() == PartOrder.State.LATE)
+                .mapToLong(PartOrder::missing)
+                .sum();
+    }
+
+    /** 0 to 100: the mean of the share of judged pieces that were not refused and the share of due pieces that came in time; empty without both. */
+    public Optional<Integer> score() {
+        List<PartOrder> due = orders.stream()
+                .filter(order -> order.state() == PartOrder.State.LATE || order.state() == PartOrder.State.DELIVERED)
+                .toList();
+        List<Double> shares = new ArrayList<>();
+        if (quality.judged() > 0) {
+            shares.add(100.0 * (quality.judged() - quality.refused()) / quality.judged());
+        }
+        if (!due.isEmpty()) {
+            shares.add(100.0
+                    * due.stream().mapToLong(PartOrder::inTime).sum()
+                    / due.stream().mapToLong(PartOrder::pieces).sum());
+        }
+        return shares.stream().reduce(Double::sum).map(sum -> (int) (sum / shares.size()));
+    }
+}

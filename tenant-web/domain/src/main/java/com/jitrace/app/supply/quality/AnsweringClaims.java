@@ -1,0 +1,106 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Customers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lets a supplier read and answer the quality notices that its manufacturers sent to it. */
+@ApplicationScoped
+@Allowed(Role.SUPPLIER)
+public class AnsweringClaims {
+    public static final int ANSWER_CHARACTERS_MAX = 1_000;
+
+    /** The result. */
+    public enum Outcome {
+        ANSWERED,
+        WORDS,
+        NOT_OPEN
+    }
+
+    private final Customers customers;
+    private final Notifications notifications;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    AnsweringClaims(Customers customers, Notifications notifications, CurrentUser user, Clock clock) {
+        this.customers = customers;
+        this.notifications = notifications;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    public List<Claim> all() {
+        return customers.each((session, customer) ->
+                Claim.list(session, Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party())));
+    }
+
+    /** One claim; the manufacturer then sees that it was read. */
+    public Optional<Claim> read(String id) {
+        return customers
+                .each((session, customer) -> {
+                    Sql.of(
+                                    "UPDATE quality_claim c SET state = 'READ', changed_at = ? WHERE ? AND state = 'SENT'",
+                                    clock.millis(),
+                                    own(customer, id))
+                            .execute(session);
+                    return Claim.list(session, Sql.of("?", customer.name()), own(customer, id));
+                })
+                .stream()
+                .findFirst();
+    }
+
+    /** Accepts or declines a claim, once, with cause and measure in words. */
+    public Outcome answer(String id, boolean accepted, String words) {
+        if (words.isBlank() || words.length() > ANSWER_CHARACTERS_MAX) {
+            return Outcome.WORDS;
+        }
+        SignedIn who = user.required();
+        return customers
+                .<Outcome>each((session, customer) -> {
+                    List<Map.Entry<String, String>> open = Sql.of(
+                                    "SELECT c.sent_by, n.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
+                                            + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
+                                    own(customer, id))
+                            .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                    if (open.isEmpty()) {
+                        return List.of();
+                    }
+                    Sql.of(
+                                    "UPDATE quality_claim c SET state = ?, answer = ?, answered_by_name = ?, changed_at = ? WHERE ?",
+                                    (accepted ? Claim.State.ACCEPTED : Claim.State.DECLINED).name(),
+                                    words.strip(),
+                                    who.displayName(),
+                                    clock.millis(),
+                                    own(customer, id))
+                            .execute(session);
+                    notifications.tell(
+                            session,
+                            open.getFirst().getKey(),
+                            new NewNotification(
+                                    "quality.answered",
+                                    who.organisationName(),
+                                    "/console/qualitynotice.xhtml?id="
+                                            + open.getFirst().getValue()));
+                    return List.of(Outcome.ANSWERED);
+                })
+                .stream()
+                .findFirst()
+                .orElse(Outcome.NOT_OPEN);
+    }
+
+    private static Sql own(Customers.Customer customer, String id) {
+        return Sql.of("c.id = ? AND c.party_id = ?", Sql.ascii(id), customer.party());
+    }
+}

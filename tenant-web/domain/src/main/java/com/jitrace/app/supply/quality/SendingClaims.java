@@ -1,0 +1,121 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Sends a manufacturer's quality notice to the suppliers that made the goods. Both sides read the same row, so they see the same state. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class SendingClaims {
+    public static final int ANSWER_DAYS_MAX = 365;
+    public static final int USUAL_ANSWER_DAYS = 7;
+
+    /** The result. */
+    public enum Outcome {
+        SENT,
+        DAYS,
+        NOT_OPEN,
+        NO_SUPPLIER
+    }
+
+    private final Databases databases;
+    private final ReadModel model;
+    private final Customers customers;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    private RandomGenerator chance;
+
+    @Inject
+    SendingClaims(Databases databases, ReadModel model, Customers customers, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.model = model;
+        this.customers = customers;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** Sends an own, open notice to each supplier that does not have it yet. */
+    public Outcome send(String notice, int answerDays) {
+        if (answerDays < 1 || answerDays > ANSWER_DAYS_MAX) {
+            return Outcome.DAYS;
+        }
+        LocalDate due = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(answerDays);
+        Optional<Map<String, String>> sent = databases.of(
+                user.required().organisation(),
+                session -> new Register(session)
+                        .handled(notice)
+                        .filter(found -> found.isOpen() && found.fromParty().isEmpty())
+                        .map(found -> keep(session, found, due)));
+        sent.ifPresent(claims -> claims.forEach((party, id) ->
+                customers.tellSupplier(party, "quality.claimed", due.toString(), "/console/claim.xhtml?id=" + id)));
+        return sent.map(claims -> claims.isEmpty() ? Outcome.NO_SUPPLIER : Outcome.SENT)
+                .orElse(Outcome.NOT_OPEN);
+    }
+
+    /** Returns the ids of the new claims by the supplier's party. */
+    private Map<String, String> keep(Session session, QualityNotice notice, LocalDate due) {
+        Goods goods = new Register(session).goods(notice);
+        Map<String, String> claims = new TreeMap<>();
+        List<String> makers = Sql.of(
+                        "SELECT DISTINCT author FROM rm_event WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
+                                + " AND author NOT IN (SELECT party_id FROM quality_claim WHERE notice_id = ?)",
+                        goods.items().stream().map(Origin.Stretch::ref).toList(),
+                        notice.id())
+                .texts(session);
+        for (String party : makers) {
+            List<Origin.Stretch> share = goods.within(goods.items().stream()
+                            .flatMap(some -> model.handled(session, some.ref(), some.span(), Set.of(party)).stream()
+                                    .map(span -> new Origin.Stretch(some.ref(), span)))
+                            .toList())
+                    .items();
+            if (!share.isEmpty()) {
+                String id = OrganisationId.random(chance).value();
+                Sql.of(
+                                "INSERT INTO quality_claim (id, notice_id, party_id, items, state, due_day, sent_by, sent_at, changed_at) VALUES (?)",
+                                List.of(
+                                        id,
+                                        notice.id(),
+                                        party,
+                                        share.stream().map(Origin.Stretch::name).collect(Collectors.joining(", ")),
+                                        Claim.State.SENT.name(),
+                                        due.toEpochDay(),
+                                        user.required().accountId(),
+                                        clock.millis(),
+                                        clock.millis()))
+                        .execute(session);
+                claims.put(party, id);
+            }
+        }
+        return claims;
+    }
+
+    /** Where a notice stands with each supplier. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<Claim> of(String notice) {
+        return databases.of(
+                user.required().organisation(),
+                session -> Claim.list(session, Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice))));
+    }
+}

@@ -1,0 +1,143 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.RecordedDeviations;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Reads what the chain, the holds and the makers' records say of parts. The number of queries grows with the batches, not with the parts. */
+final class CertifiedParts {
+    private record Making(int first, int last, String author, String act, String region, long time) {}
+
+    private record Question(String party, String act, String product, String region, long time) {}
+
+    private final Session session;
+    private final ReadModel model;
+    private final SupplierAuthorisation authority;
+    private final long now;
+    private final BlockedParts blocked;
+    private final RecordedDeviations records;
+    private final Map<Question, Boolean> authorised = new HashMap<>();
+
+    CertifiedParts(Session session, ReadModel model, SupplierAuthorisation authority, long now) {
+        this.session = session;
+        this.model = model;
+        this.authority = authority;
+        this.now = now;
+        this.blocked = new BlockedParts(session, model);
+        this.records = new RecordedDeviations(session);
+    }
+
+    /** The parts of these runs, which ascend; none when the batch is not this organisation's. */
+    List<KnownPart> of(String ref, List<Run> runs) {
+        Optional<CertifiedBatch> certified = model.batch(session, ref);
+        if (certified.isEmpty()) {
+            return List.of();
+        }
+        Batch batch = new Batch(
+                ref,
+                certified.get().productId(),
+                new Run.Span(runs.getFirst().first(), runs.getLast().last()),
+                runs);
+        return runs.stream()
+                .filter(run -> !run.state().status().isEmpty())
+                .flatMap(batch::parts)
+                .toList();
+    }
+
+    private boolean may(Question question) {
+        return authorised.computeIfAbsent(
+                question, one -> authority.at(one.party(), one.act(), one.product(), one.region(), one.time()));
+    }
+
+    /** What is read once for the parts of one batch. */
+    private final class Batch {
+        private final String ref;
+        private final String product;
+        private final BitSet wanted = new BitSet();
+        private final Map<Integer, Making> makings = new HashMap<>();
+        private final Map<Integer, List<Finding>> findings = new HashMap<>();
+
+        Batch(String ref, String product, Run.Span span, List<Run> runs) {
+            this.ref = ref;
+            this.product = product;
+            runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
+            Sql.of(
+                            "SELECT first_index, last_index, author, act, region, block_time FROM rm_event WHERE ref = ? AND act IN ('commission', 'release')"
+                                    + " AND first_index <= ? AND last_index >= ? ORDER BY leaf_index",
+                            ref,
+                            span.last(),
+                            span.first())
+                    .list(
+                            session,
+                            row -> new Making(
+                                    row.getInt(1),
+                                    row.getInt(2),
+                                    row.getString(3),
+                                    row.getString(4),
+                                    row.getString(5),
+                                    row.getLong(6)))
+                    .forEach(made ->
+                            within(made.first(), made.last()).forEach(index -> makings.putIfAbsent(index, made)));
+            for (RecordedDeviations.Deviating record : records.of(ref, span)) {
+                List<Finding> found = record.deviations().stream()
+                        .map(one -> new Finding(true, one))
+                        .toList();
+                within(record.items().first(), record.items().last()).forEach(index -> findings.put(index, found));
+            }
+        }
+
+        private IntStream within(int first, int last) {
+            return IntStream.iterate(
+                    wanted.nextSetBit(first),
+                    index -> index >= 0 && index <= last,
+                    index -> wanted.nextSetBit(index + 1));
+        }
+
+        Stream<KnownPart> parts(Run run) {
+            ItemState state = run.state();
+            List<String> units = new Units(session)
+                    .around(state.unit()).stream().map(PackedUnit::id).toList();
+            BitSet recalled = blocked.recalled(product, ref, run);
+            BitSet held = blocked.held(ref, run);
+            String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
+            return IntStream.rangeClosed(run.first(), run.last())
+                    .mapToObj(index -> new KnownPart(
+                            new PartItem(product, ref, index),
+                            state.lot(),
+                            sender,
+                            units.isEmpty() ? "" : units.getLast(),
+                            facts(
+                                    index,
+                                    state,
+                                    new ScanFacts.Warnings(
+                                            recalled.get(index - run.first()), held.get(index - run.first()))),
+                            PartStanding.UNSEEN.and(findings.getOrDefault(index, List.of()))));
+        }
+
+        private ScanFacts.Known facts(int index, ItemState state, ScanFacts.Warnings warnings) {
+            Making made = makings.get(index);
+            return new ScanFacts.Known(
+                    product,
+                    FactFinding.whereabouts(authority.self(), state),
+                    made != null && may(new Question(made.author(), made.act(), product, made.region(), made.time())),
+                    made != null
+                            && may(new Question(made.author(), made.act(), product, "", now))
+                            && (state.addressee().isEmpty()
+                                    || may(new Question(state.custodian(), "ship", product, "", now))),
+                    warnings);
+        }
+    }
+}

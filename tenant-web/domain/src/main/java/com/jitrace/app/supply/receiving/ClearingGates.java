@@ -1,0 +1,210 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hibernate.Session;
+
+/** Sends back what lies at a gate, and opens units. Each is a further decision, with the person's name. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class ClearingGates {
+    private static final Pattern PART = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
+    private static final NotCleared GONE = new NotCleared("receiving.not-lying");
+
+    public sealed interface Outcome permits Cleared, NotCleared {}
+
+    /** The numbers of parts that came in and that did not. */
+    public record Cleared(int in, int out) implements Outcome {}
+
+    /** @param code key of the text that says why */
+    public record NotCleared(String code) implements Outcome {}
+
+    private final Databases databases;
+    private final FactFinding finding;
+    private final UnitFinding units;
+    private final DecisionLog register;
+    private final CurrentUser user;
+
+    @Inject
+    private ReadModel model;
+
+    @Inject
+    private UnitLabels labels;
+
+    @Inject
+    ClearingGates(Databases databases, FactFinding finding, UnitFinding units, DecisionLog register, CurrentUser user) {
+        this.databases = databases;
+        this.finding = finding;
+        this.units = units;
+        this.register = register;
+        this.user = user;
+    }
+
+    /**
+     * Ships goods back to their sender.
+     *
+     * @param goods a part as ref/index, or the id of a unit
+     * @param words the reason, 1 to 300 characters, which the sender reads
+     */
+    public Outcome sendBack(String goods, String words) {
+        if (words.isBlank() || words.length() > DecisionRecord.WORDS_CHARACTERS_MAX) {
+            return new NotCleared("receiving.words");
+        }
+        OwnParties self = finding.self(user.required().organisation());
+        Matcher name = PART.matcher(goods);
+        return databases.of(self.organisation(), session -> {
+            DecisionLog.lock(session);
+            if (name.matches()) {
+                return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
+                        .filter(part -> part.facts().where() != ScanFacts.Whereabouts.ARRIVING_IN_UNIT)
+                        .filter(part -> lies(part) && !isBuiltIn(session, part))
+                        .map(part -> sendBack(session, self, part.item(), List.of(part.loose()), words))
+                        .orElse(GONE);
+            }
+            return units.now(session, self, goods)
+                    .filter(ClearingGates::lies)
+                    .map(unit -> sendBack(
+                            session,
+                            self,
+                            new PartUnit(unit.id(), unit.parts().size(), List.of()),
+                            unit.parts(),
+                            words))
+                    .orElse(GONE);
+        });
+    }
+
+    private boolean isBuiltIn(Session session, KnownPart part) {
+        return !model.state(session, part.item().ref(), part.item().index())
+                .status()
+                .equals(ItemState.RELEASED);
+    }
+
+    private static boolean lies(KnownPart part) {
+        return part.isArriving()
+                ? part.standing().state() != PartState.UNSEEN
+                : part.facts().where() == ScanFacts.Whereabouts.HERE
+                        && part.standing().reasons().contains(Reason.PUT_ASIDE);
+    }
+
+    private static boolean lies(KnownUnit unit) {
+        return unit.where() == ScanFacts.Whereabouts.ARRIVING
+                ? unit.parts().stream().anyMatch(ClearingGates::lies)
+                : unit.where() == ScanFacts.Whereabouts.HERE
+                        && !unit.parts().isEmpty()
+                        && unit.parts().stream().allMatch(part -> !part.isArriving() && lies(part));
+    }
+
+    private Outcome sendBack(
+            Session session, OwnParties self, GateArrival arrival, List<KnownPart> parts, String words) {
+        if (parts.getFirst().sender().isEmpty()) {
+            return new NotCleared("receiving.no-sender");
+        }
+        List<KnownPart> gone = parts.stream()
+                .map(part -> part.becomes(
+                        PartState.RETURNED,
+                        GateDecision.because(part.standing().lasting())
+                                .and(List.of(Reason.SENT_BACK))
+                                .reasons()))
+                .toList();
+        register.enter(
+                session,
+                gate(session, parts),
+                self.brandParty(),
+                user.required(),
+                new DecisionLog.Entry(
+                        register.later(name(session, arrival), ""),
+                        Optional.of(arrival),
+                        GateDecision.because(List.of(Reason.SENT_BACK)),
+                        gone,
+                        words.strip(),
+                        parts.getFirst().standing().scan()));
+        return new Cleared(0, parts.size());
+    }
+
+    /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
+    public Outcome open(String unit) {
+        OwnParties self = finding.self(user.required().organisation());
+        return databases.of(self.organisation(), session -> {
+            DecisionLog.lock(session);
+            return units.now(session, self, unit)
+                    .filter(found -> found.where() == ScanFacts.Whereabouts.ARRIVING && lies(found))
+                    .map(found -> open(session, self, found))
+                    .orElse(GONE);
+        });
+    }
+
+    private Outcome open(Session session, OwnParties self, KnownUnit unit) {
+        ReceivingGate gate = gate(session, unit.parts());
+        if (gate.isClosed()) {
+            return new NotCleared("receiving.no-gate");
+        }
+        // afterwards this organisation is the sender, so the real sender's authorisation counts now
+        if (!unit.foreign().isEmpty()
+                || unit.parts().stream().anyMatch(part -> !part.facts().authorisedNow())) {
+            return new NotCleared("receiving.open-never");
+        }
+        Expectation expected = new GateParts(session).expectation(gate.id());
+        GateSample sample = new GateSample(session, gate);
+        List<KnownPart> good = unit.good(expected);
+        boolean in = !good.isEmpty() && sample.missing(good) == 0;
+        if (in) {
+            sample.count(good);
+        }
+        List<KnownPart> parts = unit.parts().stream()
+                .map(part -> {
+                    List<Reason> own = part.ownReasons(expected);
+                    if (!own.isEmpty()) {
+                        return part.loose().becomes(PartState.ASIDE, own);
+                    }
+                    return in ? part.becomes(PartState.IN, own) : part.loose().becomes(PartState.FETCH, own);
+                })
+                .toList();
+        PartUnit arrival = unit.arrival(expected);
+        register.enter(
+                session,
+                gate,
+                self.brandParty(),
+                user.required(),
+                new DecisionLog.Entry(
+                        register.later(name(session, arrival), ""),
+                        Optional.of(arrival),
+                        GateDecision.because(in ? List.of() : List.of(Reason.OPENED)),
+                        parts,
+                        "",
+                        ""));
+        return in ? new Cleared(good.size(), parts.size() - good.size()) : new Cleared(0, parts.size());
+    }
+
+    private String name(Session session, GateArrival arrival) {
+        return switch (arrival) {
+            case PartItem item -> item.ref() + "/" + item.index();
+            case PartUnit unit -> labels.sscc(session, unit.id()).orElse(unit.id());
+        };
+    }
+
+    /** The gate at which the parts lie. */
+    private static ReceivingGate gate(Session session, List<KnownPart> parts) {
+        PartItem item = parts.stream()
+                .filter(ClearingGates::lies)
+                .findFirst()
+                .orElseThrow()
+                .item();
+        return session.find(
+                ReceivingGate.class,
+                Sql.of("SELECT gate_id FROM receiving_part WHERE ref = ? AND item_index = ?", item.ref(), item.index())
+                        .texts(session)
+                        .getFirst());
+    }
+}

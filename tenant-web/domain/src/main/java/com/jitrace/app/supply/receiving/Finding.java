@@ -1,0 +1,64 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.supply.part.SpecificationComparison;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A value of a part that deviates from its specification.
+ *
+ * @param byMaker whether it stands in the maker's record; otherwise a gate measured it
+ */
+public record Finding(boolean byMaker, SpecificationComparison.Deviation deviation) {
+    Reason reason() {
+        return deviation.kind() == SpecificationComparison.Kind.OUT_OF_TOLERANCE
+                ? Reason.OUT_OF_TOLERANCE
+                : Reason.SPECIFICATION_DIFFERS;
+    }
+
+    /** Key of the sentence; its values are the name, the found and the expected value. */
+    public String textKey() {
+        return "receiving.finding." + (byMaker ? "maker" : "gate")
+                + (deviation.found().isEmpty() ? "-missing" : "");
+    }
+
+    static String written(List<Finding> findings) {
+        return findings.isEmpty()
+                ? ""
+                : array(findings.stream()
+                        .map(one -> CanonicalJson.EMPTY
+                                .with("expected", one.deviation.expected())
+                                .with("found", one.deviation.found())
+                                .with("kind", one.deviation.kind().name())
+                                .with("maker", one.byMaker ? 1 : 0)
+                                .with("name", one.deviation.name())));
+    }
+
+    static List<Finding> read(String written) {
+        return written.isEmpty()
+                ? List.of()
+                : objects(written)
+                        .map(one -> new Finding(
+                                one.whole("maker") == 1,
+                                new SpecificationComparison.Deviation(
+                                        one.text("name"),
+                                        SpecificationComparison.Kind.valueOf(one.text("kind")),
+                                        one.text("expected"),
+                                        one.text("found"))))
+                        .toList();
+    }
+
+    static String array(Stream<CanonicalJson> objects) {
+        return objects.map(CanonicalJson::toString).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    /** The objects of a canonical JSON array. */
+    static Stream<CanonicalJson> objects(String array) {
+        CanonicalJson around = CanonicalJson.parse(("{\"all\":" + array + "}").getBytes(StandardCharsets.UTF_8));
+        return ((Json.Array) around.get("all").orElseThrow()).values().stream().map(CanonicalJson.class::cast);
+    }
+}

@@ -1,0 +1,63 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.Specification;
+import com.jitrace.app.supply.part.SpecificationVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Applies a gate's sampling plan, in the caller's transaction. Only parts that pass are counted, so after a bad one the next is measured too. */
+record GateSample(Session session, ReceivingGate gate) {
+    /** The specification for measuring parts of this number, if it has characteristics. */
+    Optional<Specification> demanded(String product) {
+        return new Parts(session)
+                .specification(product)
+                .map(SpecificationVersion::specification)
+                .filter(found -> !found.characteristics().isEmpty());
+    }
+
+    boolean isMeasured(String product) {
+        return gate.sampling().plan() != Sampling.Plan.NONE && demanded(product).isPresent();
+    }
+
+    /** How many of these parts must still be measured before all of them come in. */
+    long missing(List<KnownPart> parts) {
+        long missing = 0;
+        for (Map.Entry<GateCount.Id, List<KnownPart>> some : byCount(parts).entrySet()) {
+            if (isMeasured(some.getKey().productId())) {
+                GateCount count = session.find(GateCount.class, some.getKey());
+                long passed = some.getValue().stream()
+                        .filter(part -> part.standing().sample() == PartStanding.Sample.PASSED)
+                        .count();
+                missing += Math.max(
+                        0,
+                        gate.sampling()
+                                        .dueWithin(
+                                                count == null ? 0 : count.judged(),
+                                                some.getValue().size())
+                                - passed);
+            }
+        }
+        return missing;
+    }
+
+    void count(List<KnownPart> parts) {
+        byCount(parts).forEach((id, some) -> {
+            GateCount count = session.find(GateCount.class, id);
+            if (count == null) {
+                count = new GateCount(id);
+                session.persist(count);
+            }
+            count.more(some.size());
+        });
+    }
+
+    private Map<GateCount.Id, List<KnownPart>> byCount(List<KnownPart> parts) {
+        return parts.stream()
+                .collect(Collectors.groupingBy(part -> new GateCount.Id(
+                        gate.id(), part.item().product(), gate.sampling().byLot() ? part.lot() : "")));
+    }
+}

@@ -1,0 +1,190 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Lists what lies at the gates: to fetch, to measure, or to decide about. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class ListingAside {
+    /** Most parts and units in one list. */
+    public static final int ROWS_MAX = 100;
+
+    /** The rows {@code p} of the parts that gates have seen, with their runs {@code r}. */
+    public static final Sql WITH_RUNS = Sql.of("""
+        receiving_part p JOIN rm_run r ON r.ref = p.ref AND r.first_index = (
+            SELECT f.first_index FROM rm_run f WHERE f.ref = p.ref AND f.first_index <= p.item_index
+            ORDER BY f.first_index DESC LIMIT 1)""");
+
+    private static final String LYING = """
+        ? WHERE p.state IN ('ASIDE', 'MEASURE', 'FETCH') AND r.status = 'released'
+          AND (r.addressee = ? OR p.reasons = 'PUT_ASIDE' AND r.custodian = ? AND r.addressee = '')""";
+    private static final Sql GOODS = Sql.of("IF(p.unit_id = '', CONCAT(p.ref, '/', p.item_index), p.unit_id)");
+    private static final String ROWS = """
+        SELECT g.*, (SELECT name FROM product WHERE id = g.product) AS part,
+               COALESCE((SELECT name FROM partner WHERE party_id = g.sender), '') AS supplier,
+               (SELECT name FROM receiving_gate WHERE id = g.gate) AS gate_name
+        FROM (SELECT ? AS goods, MIN(p.ref) AS ref, MIN(p.item_index) AS item, COUNT(*) AS parts, MIN(p.state) AS state,
+                     GROUP_CONCAT(DISTINCT NULLIF(p.reasons, '') SEPARATOR ' ') AS reasons, MAX(p.findings) AS findings,
+                     MIN(p.product_id) AS product, MIN(p.sender) AS sender, MIN(p.gate_id) AS gate,
+                     MAX(p.scan_id) AS scan, MAX(p.changed_at) AS since
+              FROM ? AND ? GROUP BY goods) g
+        ORDER BY g.since DESC, g.ref, g.item LIMIT ? OFFSET ?""";
+
+    /**
+     * A part, or a unit with its parts.
+     *
+     * @param goods ref/index, or the unit's id
+     * @param label the code or number that is printed on it
+     * @param scan the decision that a second person can overrule, or ""
+     * @param asked whether a request to let it in waits
+     */
+    public record Lying(
+            String goods,
+            String label,
+            Origin origin,
+            int parts,
+            PartState state,
+            List<Reason> reasons,
+            List<Finding> findings,
+            String scan,
+            boolean asked,
+            long since) {
+        public boolean isUnit() {
+            return !goods.contains("/");
+        }
+
+        /** What is to be done next: MEASURE, FETCH, SAMPLE, TAKE_OUT or DECIDE. */
+        public String errand() {
+            if (state != PartState.ASIDE) {
+                return state.name();
+            }
+            if (reasons.contains(Reason.SAMPLE_IN_UNIT)) {
+                return "SAMPLE";
+            }
+            return reasons.contains(Reason.ACCEPTED_OFFLINE) ? "TAKE_OUT" : "DECIDE";
+        }
+
+        public boolean canBeOpened() {
+            return isUnit() && !reasons.contains(Reason.PUT_ASIDE);
+        }
+
+        /** Whether it came out of a unit and must be scanned by itself before it can be let in. */
+        public boolean needsScan() {
+            return !isUnit() && scan.isEmpty() && GateDecision.because(reasons).isOverridable();
+        }
+    }
+
+    /** The names of the part number, its sender and the gate. */
+    public record Origin(String part, String supplier, String gate) {}
+
+    private final Databases databases;
+    private final FactFinding finding;
+    private final CodeLookup codes;
+    private final UnitLabels labels;
+    private final CurrentUser user;
+
+    @Inject
+    ListingAside(Databases databases, FactFinding finding, CodeLookup codes, UnitLabels labels, CurrentUser user) {
+        this.databases = databases;
+        this.finding = finding;
+        this.codes = codes;
+        this.labels = labels;
+        this.user = user;
+    }
+
+    /** The tables and the condition for the rows {@code p} of the parts that lie at a gate now, with their runs {@code r}. */
+    public static Sql lying(String brandParty) {
+        return Sql.of(LYING, WITH_RUNS, brandParty, brandParty);
+    }
+
+    /** The number of parts and units that lie at any gate. */
+    public long count() {
+        OwnParties self = finding.self(user.required().organisation());
+        return databases.of(
+                self.organisation(),
+                Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))::number);
+    }
+
+    /** What lies at any gate, newest first; the first page is 1. */
+    public List<Lying> page(int page) {
+        return list(Sql.of("TRUE"), (page - 1L) * ROWS_MAX);
+    }
+
+    /** What the clerk of this gate must still fetch, measure or take out of the stock; newest first. */
+    public Optional<List<Lying>> errands(String gate) {
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate))))
+                .map(found -> list(
+                        Sql.of(
+                                "p.gate_id = ? AND (p.state <> 'ASIDE' OR p.reasons REGEXP 'ACCEPTED_OFFLINE|SAMPLE_IN_UNIT')",
+                                found.id()),
+                        0));
+    }
+
+    private List<Lying> list(Sql wanted, long offset) {
+        OwnParties self = finding.self(user.required().organisation());
+        return databases.of(self.organisation(), session -> {
+            List<String> asked = Sql.of(
+                            "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",
+                            OverridingDecisions.KIND)
+                    .texts(session);
+            return Sql.of(ROWS, GOODS, lying(self.brandParty()), wanted, ROWS_MAX, offset)
+                    .list(session, row -> read(session, row, asked));
+        });
+    }
+
+    private Lying read(Session session, ResultSet row, List<String> asked) throws SQLException {
+        String goods = row.getString("goods");
+        boolean loose = goods.contains("/");
+        String label = loose
+                ? codes.codes(
+                                session,
+                                user.required().organisation(),
+                                row.getString("ref"),
+                                row.getInt("item"),
+                                row.getInt("item"))
+                        .getFirst()
+                        .value()
+                : labels.sscc(session, goods).orElse(goods);
+        List<String> named =
+                List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
+        PartState state = PartState.valueOf(row.getString("state"));
+        String scan = Optional.ofNullable(session.find(GateScan.class, row.getString("scan")))
+                .filter(found -> loose
+                        && state == PartState.ASIDE
+                        && found.item().isPresent()
+                        && found.judged().isOverridable())
+                .map(GateScan::id)
+                .orElse("");
+        return new Lying(
+                goods,
+                label,
+                new Origin(row.getString("part"), row.getString("supplier"), row.getString("gate_name")),
+                row.getInt("parts"),
+                state,
+                Arrays.stream(Reason.values())
+                        .filter(reason -> reason != Reason.IN_UNIT && named.contains(reason.name()))
+                        .toList(),
+                Finding.read(row.getString("findings")),
+                scan,
+                asked.contains(goods),
+                row.getLong("since"));
+    }
+}

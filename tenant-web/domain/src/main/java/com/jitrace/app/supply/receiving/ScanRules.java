@@ -1,0 +1,124 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.supply.part.Specification;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides about one scan under the gates' lock, and counts the sample; the caller stores the result. */
+record ScanRules(GateSample sample, Expectation expected, ScanRequest scan) {
+    /**
+     * The result.
+     *
+     * @param parts those whose standing changes
+     * @param toMeasure how many parts of a unit must still be measured
+     */
+    record Ruling(GateDecision decision, List<KnownPart> parts, List<Finding> findings, long toMeasure) {
+        static Ruling only(GateDecision decision) {
+            return new Ruling(decision, List.of(), List.of(), 0);
+        }
+    }
+
+    /** The specification, if the part must be measured before anything is decided. */
+    Optional<Specification> question(KnownPart part) {
+        return scan.offline() == ScanRequest.Offline.NOTHING && isUnmeasuredSample(part)
+                ? sample.demanded(part.item().product())
+                : Optional.empty();
+    }
+
+    private boolean isUnmeasuredSample(KnownPart part) {
+        PartStanding standing = part.standing();
+        if (scan.measured().isPresent()
+                || standing.sample() == PartStanding.Sample.PASSED
+                || !part.ownReasons(expected).isEmpty()) {
+            return false;
+        }
+        if (!part.unit().isEmpty()) {
+            return standing.reasons().contains(Reason.SAMPLE_IN_UNIT);
+        }
+        return standing.sample() == PartStanding.Sample.DUE || sample.missing(List.of(part)) > 0;
+    }
+
+    Ruling of(KnownPart before) {
+        if (scan.offline() == ScanRequest.Offline.LET_IN && before.unit().isEmpty() && isUnmeasuredSample(before)) {
+            return sampleLetInOffline(before);
+        }
+        List<Finding> measured = new ArrayList<>();
+        PartStanding standing = before.standing();
+        Optional<Specification> demanded =
+                scan.measured().flatMap(values -> sample.demanded(before.item().product()));
+        if (demanded.isPresent()) {
+            demanded.get()
+                    .compare(scan.measured().orElseThrow())
+                    .deviations()
+                    .forEach(one -> measured.add(new Finding(false, one)));
+            standing = standing.and(measured)
+                    .with(measured.isEmpty() ? PartStanding.Sample.PASSED : PartStanding.Sample.NONE);
+        }
+        KnownPart part = before.with(standing);
+        GateDecision decision = part.decision(expected)
+                .and(measured.stream().map(Finding::reason).toList())
+                .after(scan.offline());
+        if (decision.isAccepted()) {
+            sample.count(List.of(part));
+        }
+        boolean changes = switch (part.facts().where()) {
+            case ARRIVING -> true;
+            case ARRIVING_IN_UNIT -> demanded.isPresent();
+            case ELSEWHERE -> !measured.isEmpty() && standing.state() != PartState.RETURNED;
+            case HERE, ENDED -> false;
+        };
+
+        return new Ruling(
+                decision,
+                changes ? List.of(part.becomes(decision.state(), decision.reasons())) : List.of(),
+                part.facts().where() == ScanFacts.Whereabouts.HERE ? measured : standing.findings(),
+                0);
+    }
+
+    /** It is counted at once, or the sample would fall on every part that the device let in after it. */
+    private Ruling sampleLetInOffline(KnownPart part) {
+        if (part.standing().sample() != PartStanding.Sample.DUE) {
+            sample.count(List.of(part));
+        }
+        GateDecision decision = GateDecision.because(List.of(Reason.ACCEPTED_OFFLINE));
+        return new Ruling(
+                decision,
+                List.of(part.with(part.standing().with(PartStanding.Sample.DUE))
+                        .becomes(PartState.MEASURE, decision.reasons())),
+                List.of(),
+                0);
+    }
+
+    Ruling of(KnownUnit unit) {
+        GateDecision contents = UnitDecision.of(unit.facts(), expected).decision();
+        if (unit.where() != ScanFacts.Whereabouts.ARRIVING) {
+            return Ruling.only(contents.after(scan.offline()));
+        }
+        long missing = sample.missing(unit.good(expected));
+        GateDecision decision = contents.and(missing > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of())
+                .after(scan.offline());
+        if (decision.isAccepted()) {
+            sample.count(unit.parts());
+        }
+        List<Reason> shared = decision.reasons().stream()
+                .filter(reason -> !contents.reasons().contains(reason))
+                .toList();
+        List<KnownPart> parts = unit.parts().stream()
+                .map(part -> part.becomes(
+                        decision.state(),
+                        GateDecision.because(part.ownReasons(expected))
+                                .and(shared)
+                                .reasons()))
+                .toList();
+        return new Ruling(
+                decision,
+                parts,
+                parts.stream()
+                        .flatMap(part -> part.standing().findings().stream())
+                        .distinct()
+                        .limit(PartUnit.TROUBLES_MAX)
+                        .toList(),
+                missing);
+    }
+}

@@ -1,0 +1,67 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.supply.receiving.BlockedParts;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
+
+/** Counts the recalled and the held items among the stops of a trace, as far as the organisation was told. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+public class ReadingWarnings {
+    /** Numbers of items. */
+    public record Warning(long recalled, long held) {}
+
+    private final Databases databases;
+    private final ReadModel model;
+    private final CurrentUser user;
+
+    @Inject
+    ReadingWarnings(Databases databases, ReadModel model, CurrentUser user) {
+        this.databases = databases;
+        this.model = model;
+        this.user = user;
+    }
+
+    /** By the id of the stop; stops without a warning may be left out. */
+    public Map<Integer, Warning> of(Trace trace) {
+        return databases.of(user.required().organisation(), session -> {
+            session.setDefaultReadOnly(true);
+            BlockedParts blocked = new BlockedParts(session, model);
+            Map<Integer, Warning> warnings = new HashMap<>();
+            for (Node node : trace.nodes()) {
+                if (node.content() instanceof Node.Items stop) {
+                    warnings.put(node.id(), of(session, blocked, stop));
+                }
+            }
+            return warnings;
+        });
+    }
+
+    private Warning of(Session session, BlockedParts blocked, Node.Items stop) {
+        String ref = stop.items().ref();
+        Run.Span span = stop.items().span();
+        String product =
+                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+        List<Run> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)
+                ? List.of(new Run(span.first(), span.last(), stop.state()))
+                : Run.within(model.runs(session, ref, span.first(), span.last()), span.first(), span.last());
+        return new Warning(
+                runs.stream()
+                        .mapToLong(run -> blocked.recalled(product, ref, run).cardinality())
+                        .sum(),
+                runs.stream()
+                        .mapToLong(run -> blocked.held(ref, run).cardinality())
+                        .sum());
+    }
+}

@@ -1,0 +1,200 @@
+package com.jitrace.app.supply.receiving;
+
+import static com.jitrace.app.testing.TestWorks.GOOD;
+import static com.jitrace.app.testing.TestWorks.PLACE;
+import static com.jitrace.app.testing.TestWorks.THICK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.capture.CorrectingRecords;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.PackingParts;
+import com.jitrace.app.supply.purchasing.TakingPartsBack;
+import com.jitrace.app.testing.TestWorks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.junit.jupiter.api.Test;
+
+class ScanningPartsTest {
+    private static final TestWorks WORKS = new TestWorks(100);
+    private static final String TOO_THICK = "QUARANTINE [OUT_OF_TOLERANCE]";
+
+    private static String deliver(int first, int last, Sampling sampling) {
+        WORKS.register(first, last, "", GOOD);
+        WORKS.ship(first, last);
+        return WORKS.gate(sampling);
+    }
+
+    private static ListingAside.Lying lying(String label) {
+        return WORKS.clerk(ListingAside.class, it -> it.page(1)).stream()
+                .filter(one -> one.label().equals(label))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aPartThatWasMeasuredBadStaysOutAtEveryGateUntilASecondPersonLetsItIn() {
+        String gate = deliver(0, 9, new Sampling(Sampling.Plan.EVERY, 5));
+        assertThat(WORKS.measure(gate, 0, THICK)).isEqualTo(TOO_THICK);
+        assertThat(WORKS.scan(gate, WORKS.code(1)))
+                .as("the sample is still due")
+                .isEqualTo("MEASURE");
+        assertThat(WORKS.measure(gate, 2, GOOD)).isEqualTo("ACCEPT");
+        assertThat(WORKS.scan(gate, WORKS.code(1)))
+                .as("once asked for, always asked for")
+                .isEqualTo("MEASURE");
+        String scan = lying(WORKS.code(0)).scan();
+        OverridingDecisions.Asked asked = (OverridingDecisions.Asked)
+                WORKS.clerk(OverridingDecisions.class, it -> it.ask(scan, "a slip of the gauge"));
+        assertThat(WORKS.measure(gate, 0, GOOD)).isEqualTo(TOO_THICK);
+        assertThat(WORKS.scan(WORKS.gate(Sampling.NOTHING), WORKS.code(0))).isEqualTo(TOO_THICK);
+        assertThat(lying(WORKS.code(0)).asked()).isTrue();
+        WORKS.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
+        WORKS.settle();
+        assertThat(WORKS.holder(0)).isEqualTo(WORKS.makerParty);
+        List<GateScan> history = WORKS.as(Role.AUDITOR, DecidedScans.class, it -> it.about(WORKS.ref, 0));
+        assertThat(history).extracting(GateScan::words).contains("a slip of the gauge");
+        assertThat(history).flatExtracting(GateScan::measuredValues).contains("thickness 2.61 mm");
+    }
+
+    @Test
+    void whatItsMakerMeasuredKeepsAPartOutAndCustodyReturnsWhenItIsSentBack() {
+        WORKS.register(10, 10, "", "2,61");
+        WORKS.ship(10, 10);
+        String gate = WORKS.gate(Sampling.NOTHING);
+        assertThat(WORKS.scan(gate, WORKS.code(10))).isEqualTo(TOO_THICK);
+        ListingAside.Lying part = lying(WORKS.code(10));
+        assertThat(part.findings())
+                .singleElement()
+                .matches(one -> one.byMaker() && one.deviation().found().equals("2.61 mm"));
+        assertThat(sendBack(part.goods(), " ")).isEqualTo(new ClearingGates.NotCleared("receiving.words"));
+        assertThat(sendBack(part.goods(), "too thick")).isEqualTo(new ClearingGates.Cleared(0, 1));
+        assertThat(sendBack(part.goods(), "again")).isEqualTo(new ClearingGates.NotCleared("receiving.not-lying"));
+        WORKS.settle();
+        long shipment = WORKS.read(Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")::number);
+        WORKS.admin(CorrectingRecords.class, it -> it.correct(shipment, PLACE));
+        WORKS.settle();
+        assertThat(WORKS.holder(10)).as("a correction is no way in").isEmpty();
+        takeBack("too thick");
+        assertThat(WORKS.holder(10)).isEqualTo(WORKS.supplierParty);
+        WORKS.ship(10, 10);
+        assertThat(WORKS.scan(gate, WORKS.code(10))).isEqualTo(TOO_THICK);
+    }
+
+    private static ClearingGates.Outcome sendBack(String goods, String words) {
+        return WORKS.clerk(ClearingGates.class, it -> it.sendBack(goods, words));
+    }
+
+    private static void takeBack(String words) {
+        WORKS.settle();
+        List<TakingPartsBack.Parcel> coming = WORKS.supplier(TakingPartsBack.class, TakingPartsBack::coming);
+        assertThat(coming).extracting(TakingPartsBack.Parcel::words).containsExactly(words);
+        WORKS.recorded(WORKS.supplier(
+                TakingPartsBack.class, it -> it.arrived(coming.getFirst().id(), PLACE)));
+    }
+
+    @Test
+    void afterAMinuteOfflineAListSaysWhatToFetchAndWhatToMeasure() {
+        String gate = deliver(20, 29, new Sampling(Sampling.Plan.EVERY, 5));
+        IntStream.range(20, 27)
+                .forEach(index ->
+                        WORKS.scan(gate, TestWorks.request(WORKS.code(index), "", ScanRequest.Offline.LET_IN)));
+        WORKS.scan(gate, TestWorks.request(WORKS.code(27), "", ScanRequest.Offline.PUT_ASIDE));
+        assertThat(errands(gate))
+                .containsOnly(
+                        Map.entry(WORKS.code(20), PartState.MEASURE),
+                        Map.entry(WORKS.code(25), PartState.MEASURE),
+                        Map.entry(WORKS.code(27), PartState.FETCH));
+        assertThat(List.of(
+                        WORKS.scan(gate, WORKS.code(27)), WORKS.measure(gate, 20, GOOD), WORKS.measure(gate, 25, GOOD)))
+                .containsOnly("ACCEPT");
+        assertThat(errands(gate)).isEmpty();
+    }
+
+    private static Map<String, PartState> errands(String gate) {
+        return WORKS.clerk(ListingAside.class, it -> it.errands(gate)).orElseThrow().stream()
+                .collect(Collectors.toMap(ListingAside.Lying::label, ListingAside.Lying::state));
+    }
+
+    @Test
+    void casesComeInBySampleAreOpenedOrGoBackWhole() throws IOException {
+        WORKS.register(30, 59, "", GOOD);
+        List<String> cases = WORKS.pack(30, 59, 10);
+        try (PDDocument labels = Loader.loadPDF(
+                WORKS.supplier(PackingParts.class, it -> it.labels(WORKS.ref)).orElseThrow())) {
+            assertThat(new PDFTextStripper().getText(labels).replaceAll("\\s", ""))
+                    .contains("(00)" + cases.get(1) + WORKS.ref + "41-50");
+        }
+        WORKS.ship(30, 59);
+        String gate = WORKS.gate(new Sampling(Sampling.Plan.EVERY, 10));
+        assertThat(cases)
+                .hasSize(3)
+                .allSatisfy(label -> assertThat(WORKS.scan(gate, label)).isEqualTo("QUARANTINE [SAMPLE_IN_UNIT]"));
+        assertThat(WORKS.scan(gate, WORKS.code(33))).isEqualTo("MEASURE");
+        WORKS.measure(gate, 33, GOOD);
+        assertThat(WORKS.scan(gate, cases.getFirst())).isEqualTo("ACCEPT");
+        WORKS.measure(gate, 41, THICK);
+        WORKS.measure(gate, 42, GOOD);
+        assertThat(WORKS.scan(gate, cases.get(1))).isEqualTo(TOO_THICK);
+        String second = lying(cases.get(1)).goods();
+        ClearingGates.Outcome opened = WORKS.clerk(ClearingGates.class, it -> it.open(second));
+        assertThat(opened).isEqualTo(new ClearingGates.Cleared(9, 1));
+        assertThat(WORKS.scan(gate, WORKS.code(41))).isEqualTo(TOO_THICK);
+        sendBack(lying(cases.get(2)).goods(), "wet");
+        takeBack("wet");
+        assertThat(IntStream.of(30, 40, 41, 59).mapToObj(WORKS::holder))
+                .containsExactly(WORKS.makerParty, WORKS.makerParty, "", WORKS.supplierParty);
+        sendBack(WORKS.ref + "/41", "thick");
+        takeBack("thick");
+    }
+
+    @Test
+    void anAcceptedPartThatIsPutAsideLiesAtTheGateUntilItsHoldIsLiftedOrItGoesBack() {
+        String gate = deliver(60, 61, Sampling.NOTHING);
+        for (int index : List.of(60, 61)) {
+            WORKS.scan(gate, WORKS.code(index));
+            String accepted = WORKS.clerk(DecidedScans.class, it -> it.about(WORKS.ref, index))
+                    .getFirst()
+                    .id();
+            WORKS.clerk(Quarantining.class, it -> it.putAside(accepted, "fell down"));
+        }
+        WORKS.settle();
+        sendBack(lying(WORKS.code(61)).goods(), "cracked");
+        takeBack("cracked");
+        assertThat(lying(WORKS.code(60)).reasons()).containsExactly(Reason.PUT_ASIDE);
+        WORKS.admin(
+                HoldingParts.class,
+                it -> it.lift(it.everOn("", WORKS.ref, 60).getFirst().id(), "unharmed"));
+        List<ListingAside.Lying> left = WORKS.clerk(ListingAside.class, it -> it.page(1));
+        assertThat(left).extracting(ListingAside.Lying::label).doesNotContain(WORKS.code(60), WORKS.code(61));
+    }
+
+    @Test
+    void theMigrationKeepsOutWhatEarlierDecisionsPutAside() throws IOException {
+        String gate = deliver(70, 71, Sampling.NOTHING);
+        WORKS.measure(gate, 70, THICK);
+        WORKS.scan(gate, WORKS.code(71));
+        WORKS.scan(gate, WORKS.code(71));
+        WORKS.settle();
+        String migration = Files.readString(
+                Path.of("../../sql/src/main/resources/db/organisation/V24__gate_decisions_orders_claims.sql"));
+        int start = migration.indexOf("INSERT INTO receiving_part");
+        List<String> states = WORKS.read(session -> {
+            Sql.of("DELETE FROM receiving_part").execute(session);
+            Sql.of(migration.substring(start, migration.indexOf(';', start))).execute(session);
+            return Sql.of("SELECT state FROM receiving_part WHERE item_index IN (70, 71) ORDER BY item_index")
+                    .texts(session);
+        });
+        assertThat(states).containsExactly("ASIDE", "IN");
+        assertThat(WORKS.scan(gate, WORKS.code(70))).isEqualTo(TOO_THICK);
+    }
+}

@@ -1,0 +1,214 @@
+package com.jitrace.app.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.PackingIntoCases;
+import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.code.CaseLabel;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.supply.part.Characteristic;
+import com.jitrace.app.supply.part.DrawingCodes;
+import com.jitrace.app.supply.part.Measured;
+import com.jitrace.app.supply.part.PackingParts;
+import com.jitrace.app.supply.part.RegisteringParts;
+import com.jitrace.app.supply.part.Specification;
+import com.jitrace.app.supply.part.SpecificationText;
+import com.jitrace.app.supply.part.Specifying;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.receiving.GateRequest;
+import com.jitrace.app.supply.receiving.OpeningGates;
+import com.jitrace.app.supply.receiving.Sampling;
+import com.jitrace.app.supply.receiving.ScanRequest;
+import com.jitrace.app.supply.receiving.ScanningParts;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.gateway.ChainGateway;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** A manufacturer, its supplier, and the codes that the supplier drew for seals of 2.45 to 2.55 mm. */
+public final class TestWorks {
+    public static final String GOOD = "2.50";
+    public static final String THICK = "2.61";
+    public static final Optional<PlaceInput> PLACE = PlaceInput.read("DE-BW", "");
+
+    public final TestApplication application = TestApplication.running();
+    public final TestOrganisation maker = TestOrganisation.brand(application, "Brakes");
+    public final TestOrganisation supplier = TestOrganisation.partner(application, "Seals", maker);
+    public final String makerParty = maker.party(maker);
+    public final String supplierParty = supplier.party(maker);
+    public final String seal = maker.product("Seal");
+    public final String ref;
+    private final List<String> codes;
+
+    public TestWorks(int seals) {
+        List<Characteristic> wanted = ((SpecificationText.Read)
+                        SpecificationText.read("thickness; 2,50; -0,05; +0,05; mm; confidential"))
+                .characteristics();
+        admin(Specifying.class, it -> it.specify(seal, Tracing.LOT, new Specification(wanted, List.of())));
+        long now = application.clock().millis();
+        admin(
+                Authorising.class,
+                it -> it.authorise(
+                        supplierParty,
+                        new Authorising.Scope(
+                                Set.of(Act.COMMISSION, Act.PACK, Act.SHIP, Act.RECEIVE),
+                                Set.of(seal),
+                                Set.of("*"),
+                                now,
+                                now + Duration.ofDays(300).toMillis())));
+        application.settle();
+        admin(Allotting.class, it -> it.grant(supplierParty, seal, seals));
+        ref = ((DrawingCodes.Drawn) supplier(DrawingCodes.class, it -> it.draw(supplierParty, seal, seals))).ref();
+        application.settle();
+        codes = codes(ref, seals);
+    }
+
+    public <U, T> T admin(Class<U> useCase, Function<U, T> work) {
+        return as(Role.BRAND_ADMIN, useCase, work);
+    }
+
+    public <U, T> T clerk(Class<U> useCase, Function<U, T> work) {
+        return as(Role.CLERK, useCase, work);
+    }
+
+    public <U, T> T as(Role role, Class<U> useCase, Function<U, T> work) {
+        return maker.as(role, () -> work.apply(application.the(useCase)));
+    }
+
+    public <U, T> T supplier(Class<U> useCase, Function<U, T> work) {
+        return supplier.as(Role.SUPPLIER, () -> work.apply(application.the(useCase)));
+    }
+
+    public <T> T read(Function<Session, T> work) {
+        return application.the(Databases.class).of(maker.id(), work);
+    }
+
+    public List<String> codes(String batch, int count) {
+        return read(session -> application.the(CodeLookup.class).codes(session, maker.id(), batch, 0, count - 1))
+                .stream()
+                .map(Code::value)
+                .toList();
+    }
+
+    public String code(int index) {
+        return codes.get(index);
+    }
+
+    public static Measured thickness(String value) {
+        return new Measured(Map.of("thickness", new Measured.Value(value, "mm")));
+    }
+
+    public void register(int first, int last, String lot, String thickness) {
+        RegisteringParts.Outcome outcome = supplier(
+                RegisteringParts.class,
+                it -> it.register(
+                        new RegisteringParts.Made(code(first), last - first + 1, "", lot, "", thickness(thickness)),
+                        PLACE,
+                        true));
+        assertThat(outcome).isInstanceOf(RegisteringParts.Registered.class);
+    }
+
+    /** Returns the numbers on the labels. */
+    public List<String> pack(int first, int last, int each) {
+        settle();
+        PackingIntoCases.Outcome packed =
+                supplier(PackingParts.class, it -> it.pack(new Selection.Range(ref, first, last), each, PLACE));
+        assertThat(packed).isInstanceOf(PackingIntoCases.Packed.class);
+        settle();
+        return supplier(PackingParts.class, PackingParts::cases).stream()
+                .map(CaseLabel::number)
+                .toList();
+    }
+
+    public void ship(int first, int last) {
+        settle();
+        recorded(supplier(MovingItems.class, it -> it.ship(new Selection.Range(ref, first, last), makerParty, PLACE)));
+    }
+
+    public void recorded(Recorded recorded) {
+        assertThat(recorded).isInstanceOf(Recorded.Waiting.class);
+        settle();
+    }
+
+    /** Lets the chain decide; it must refuse nothing of either side. */
+    public void settle() {
+        application.settle();
+        // the state is proved at a published checkpoint, which comes once a second
+        application.clock().move(Duration.ofSeconds(1));
+        application.the(Provided.class).chain().advance();
+        for (TestOrganisation side : List.of(maker, supplier)) {
+            List<String> refused = application
+                    .the(Databases.class)
+                    .of(
+                            side.id(),
+                            Sql.of("SELECT CONCAT(detail, statements) FROM outbox WHERE state = 'REFUSED'")::texts);
+            assertThat(refused).isEmpty();
+        }
+    }
+
+    public String gate(Sampling sampling) {
+        return ((OpeningGates.Opened) admin(
+                        OpeningGates.class,
+                        it -> it.open(new GateRequest("Dock", "DE-BW", "", Set.of(seal), sampling))))
+                .gate();
+    }
+
+    /** @param thickness "" = not measured */
+    public static ScanRequest request(String seen, String thickness, ScanRequest.Offline offline) {
+        return new ScanRequest(
+                Optional.empty(),
+                seen,
+                Optional.empty(),
+                Optional.of(thickness).filter(value -> !value.isEmpty()).map(TestWorks::thickness),
+                offline);
+    }
+
+    /** The answer in words, like "QUARANTINE [ON_HOLD]" or "MEASURE". */
+    public String scan(String gate, ScanRequest scan) {
+        return clerk(ScanningParts.class, it -> it.scan(gate, List.of(scan))).getFirst()
+                        instanceof ScanningParts.Decided decided
+                ? (decided.scan().decision() + " " + decided.scan().reasons()).replace(" []", "")
+                : "MEASURE";
+    }
+
+    public String scan(String gate, String seen) {
+        return scan(gate, ScanRequest.of(seen));
+    }
+
+    public String measure(String gate, int index, String thickness) {
+        return scan(gate, request(code(index), thickness, ScanRequest.Offline.NOTHING));
+    }
+
+    /** The party that has the seal in stock by the chain's own state; "" while it is on its way. */
+    public String holder(int index) {
+        CanonicalJson item = application
+                .the(ChainGateway.class)
+                .state("item/" + ref + "/" + index)
+                .item()
+                .orElseThrow()
+                .value()
+                .orElseThrow();
+        CanonicalJson outer = item.optionalText("u")
+                .flatMap(unit -> application
+                        .the(ChainGateway.class)
+                        .state("unit." + unit)
+                        .value())
+                .orElse(item);
+        return outer.optionalText("to").isPresent() ? "" : outer.text("c");
+    }
+}

@@ -1,0 +1,86 @@
+// The two ways in which codes reach the gate's page: a scanner that types, and the camera.
+const SAME_CODE_MILLIS = 2000;
+const LOOK_EVERY_MILLIS = 100;
+const LOOK_PIXELS_MAX = 800;
+// a link, an element string, a unit's id, a code or an SSCC at the end of a text
+const SCAN = /(?:https?:\/\/\S+\/(?:01|00|c)\/\S+|\][A-Za-z]\d.{20,}|\(0[01]\)\d{14}.+|01\d{14}21\w{20}.*|[0-9a-f]{32}|(?=.*\d)[0-9A-Z]{20}|\d{18})$/;
+
+/** A scanner types wherever the cursor is. What it types into another field of the page is taken out there and reported. */
+export function catchScans(page, input, scanned) {
+  document.addEventListener('keydown', event => {
+    const field = event.target;
+    if (!field.matches('input:not([type=checkbox]), textarea, select')) {
+      if (/^[\w(\]]$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) input.focus();
+      return;
+    }
+    if (field === input || !page.contains(field) || !['Enter', 'Tab'].includes(event.key)) return;
+    const found = field.value !== field.dataset.target && SCAN.exec(field.value);
+    if (!found) return;
+    event.preventDefault();
+    // between typed digits and scanned digits there is no border
+    field.value = /^\d+$/.test(found[0]) ? '' : field.value.slice(0, found.index);
+    scanned(found[0]);
+  }, true);
+}
+
+/** The camera's pictures are read by a worker, which is fetched when the camera is first opened. */
+export function offerCamera(scanned, failed) {
+  const camera = document.getElementById('camera');
+  const view = document.getElementById('view');
+  let watching = null;
+  const stopWatching = () => {
+    watching.getTracks().forEach(track => track.stop());
+    watching = null;
+    view.hidden = true;
+    camera.setAttribute('aria-pressed', 'false');
+  };
+  const codeReader = () => {
+    const reader = new Worker('/static/code-reader.js');
+    const canvas = document.createElement('canvas');
+    const context = canvas.getContext('2d', { willReadFrequently: true });
+    // Asked for the code in the picture: "" when there is none.
+    return () => new Promise((found, trouble) => {
+      reader.onmessage = ({ data }) => data.trouble ? trouble(new Error(data.trouble)) : found(data.text);
+      reader.onerror = () => trouble(new Error('the reader of codes was not loaded'));
+      const scale = Math.min(1, LOOK_PIXELS_MAX / Math.max(view.videoWidth, view.videoHeight, 1));
+      canvas.width = Math.max(1, Math.round(view.videoWidth * scale));
+      canvas.height = Math.max(1, Math.round(view.videoHeight * scale));
+      context.drawImage(view, 0, 0, canvas.width, canvas.height);
+      reader.postMessage(context.getImageData(0, 0, canvas.width, canvas.height));
+    });
+  };
+  let read = null;
+  const watch = async () => {
+    if (watching) return stopWatching();
+    try {
+      read = read || codeReader();
+      watching = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
+      view.srcObject = watching;
+      view.hidden = false;
+      camera.setAttribute('aria-pressed', 'true');
+      await view.play();
+      let last = { code: '', at: 0 };
+      const look = async () => {
+        if (!watching) return;
+        const found = await read();
+        const now = performance.now();
+        if (found && (found !== last.code || now - last.at > SAME_CODE_MILLIS)) scanned(found);
+        if (found) last = { code: found, at: now };
+        setTimeout(() => look().catch(noCamera), LOOK_EVERY_MILLIS);
+      };
+      await look();
+    } catch (trouble) {
+      noCamera(trouble);
+    }
+  };
+  const noCamera = trouble => {
+    console.warn(trouble);
+    if (watching) stopWatching();
+    read = null;
+    failed();
+  };
+  if (navigator.mediaDevices) {
+    camera.hidden = false;
+    camera.addEventListener('click', watch);
+  }
+}
