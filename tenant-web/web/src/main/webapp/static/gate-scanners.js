@@ -9,7 +9,7 @@ const SCAN = /(?:https?:\/\/\S+\/(?:01|00|c)\/\S+|\][A-Za-z]\d.{20,}|\(0[01]\)\d
 export function catchScans(page, input, scanned) {
   document.addEventListener('keydown', event => {
     const field = event.target;
-    if (!field.matches('input:not([type=checkbox]), textarea, select')) {
+    if (!field.matches('input:not([type=checkbox], [type=submit]), textarea, select')) {
       if (/^[\w(\]]$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) input.focus();
       return;
     }
