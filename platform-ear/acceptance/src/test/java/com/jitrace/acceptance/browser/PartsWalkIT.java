@@ -19,14 +19,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Parts from the supplier to the consumer's page, with nothing but the console's pages: registered by hand and by a file, shipped, received at the
  * gate, built in, traced both ways, recalled by the supplier's delivery.
  */
 @Tag("show-parts-1")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PartsWalkIT {
     private static final String NAME = "Shaft 10";
     private static final String GTIN = "9506000140452";
@@ -93,6 +97,7 @@ class PartsWalkIT {
     }
 
     @Test
+    @Order(1)
     void fromTheSuppliersPartToTheConsumersPage() throws IOException {
         try (Desk desk = Desk.signIn(site, browser, "supplier")) {
             theSupplierDraws(desk);
@@ -111,6 +116,15 @@ class PartsWalkIT {
             thePartsAreTraced(desk, box);
             theConsumerReadsWhatIsInside();
             theDeliveryIsRecalled(desk);
+        }
+    }
+
+    @Test
+    @Order(2)
+    void aManufacturersWeekWithANewSupplier() {
+        try (Desk admin = Desk.signIn(site, browser, "brand-admin");
+                Desk clerk = Desk.signIn(site, browser, "brand-clerk")) {
+            new PartsWeek(site, browser, admin, clerk).run();
         }
     }
 

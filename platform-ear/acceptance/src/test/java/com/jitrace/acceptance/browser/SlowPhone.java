@@ -68,16 +68,21 @@ final class SlowPhone {
                 .setHasTouch(true)
                 .setLocale("en"))) {
             Page page = context.newPage();
-            CDPSession tools = context.newCDPSession(page);
-            tools.send("Network.enable");
-            tools.send("Network.emulateNetworkConditions", net());
-            JsonObject slower = new JsonObject();
-            slower.addProperty("rate", PROCESSOR_SLOWER);
-            tools.send("Emulation.setCPUThrottlingRate", slower);
+            slowDown(page);
             page.navigate(address);
             assertThat(page.getByTestId("verdict").isVisible()).as(address).isTrue();
             return String.valueOf(page.evaluate(LARGEST_PAINT));
         }
+    }
+
+    /** Gives a page this network and processor. */
+    static void slowDown(Page page) {
+        CDPSession tools = page.context().newCDPSession(page);
+        tools.send("Network.enable");
+        tools.send("Network.emulateNetworkConditions", net());
+        JsonObject slower = new JsonObject();
+        slower.addProperty("rate", PROCESSOR_SLOWER);
+        tools.send("Emulation.setCPUThrottlingRate", slower);
     }
 
     private static JsonObject net() {

@@ -1,0 +1,364 @@
+package com.jitrace.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.launcher.process.Deadline;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+
+/** A week of a maker of brakes on the console's pages: administrator, new supplier, clerk and auditor. Products and the brakes' codes come by REST. */
+final class PartsWeek {
+    private static final int SEALS = Integer.getInteger("jitrace.week.seals", 300);
+    private static final String SEAL = "Piston seal";
+    private static final String SUPPLIER = "Dichtwerk Alb";
+    private static final String PASSWORD = "seven seals of rubber";
+    private static final String LOT = "SEAL-LOT-7";
+
+    private final DemoSite site;
+    private final Browser browser;
+    private final Desk admin;
+    private final Desk clerk;
+    private final OrganisationClient maker;
+    private final String seal;
+    private final String brake;
+
+    PartsWeek(DemoSite site, Browser browser, Desk admin, Desk clerk) {
+        this.site = site;
+        this.browser = browser;
+        this.admin = admin;
+        this.clerk = clerk;
+        maker = new OrganisationClient(site, site.apiKey("brand-admin"));
+        maker.post("/api/v1/products", "text/csv", "gtin,name\n9506000140469," + SEAL + "\n9506000140476,Disc brake\n");
+        maker.settle();
+        seal = Makers.row(maker.get("/api/v1/products"), "name", SEAL).get("id").getAsString();
+        brake = Makers.row(maker.get("/api/v1/products"), "name", "Disc brake")
+                .get("id")
+                .getAsString();
+    }
+
+    void run() {
+        int clicks = Desk.clicks();
+        specify();
+        invite();
+        order();
+        try (Desk supplier = Desk.signIn(site, browser, "sara@dichtwerk", PASSWORD)) {
+            List<String> seals = register(supplier);
+            List<String> cases = packAndShip(supplier);
+            until(admin.open("suppliers"), "way", String.format("%,d", SEALS));
+            new GateDay(clerk, seals, cases).run();
+            decide(supplier, seals);
+            String[] built = build();
+            complain(supplier);
+            audit(seals, built[2]);
+        }
+        System.out.println("week: " + (Desk.clicks() - clicks) + " clicks");
+        GateDay.onASlowPhone(clerk);
+    }
+
+    private void specify() {
+        admin.open("parts")
+                .choose("part-product", seal)
+                .fill("part-characteristics", "thickness; 2,50; -0,05; +0,05; mm")
+                .click("part-save");
+        FilePayload drawing = new FilePayload("seal.pdf", "application/pdf", Uploads.document("Seal, sheet 1"));
+        admin.click(row(admin, SEAL).getByTestId("to-drawings"))
+                .fill("part-file-title", "Seal drawing")
+                .upload("part-file-choose", drawing)
+                .click("part-file-add")
+                .shown("week-drawings");
+        admin.page().navigate(site.url() + "/console/product.xhtml?id=" + seal);
+        admin.click("change-product")
+                .fill("new-file-title", "Seal drawing")
+                .upload("new-file", drawing)
+                .click("add-file")
+                .isRefused("Everybody could read this file");
+        admin.page().navigate(site.url() + "/console/product.xhtml?tab=change&id=" + brake);
+        admin.fill("new-file-title", "Manual")
+                .upload("new-file", new FilePayload("manual.pdf", "application/pdf", Uploads.document("Manual")))
+                .click("add-file")
+                .click("save-product")
+                .isTold("on its way");
+        admin.page().navigate(site.url() + "/console/bill.xhtml?product=" + brake);
+        admin.choose("bill-part", seal)
+                .fill("bill-quantity", "2")
+                .choose("bill-tracing", "LOT")
+                .click("bill-save");
+        admin.open("gates")
+                .fill("gate-name", "Ramp")
+                .fill("gate-region", "Stuttgart")
+                .tick(SEAL)
+                .choose("gate-sampling", "EVERY")
+                .fill("gate-n", "10")
+                .click("open-gate")
+                .isRefused("DE-BW");
+        admin.fill("gate-region", "DE-BW").click("open-gate").isTold("is open");
+    }
+
+    private void invite() {
+        admin.open("partners")
+                .fill("partner-name", SUPPLIER)
+                .choose("partner-trade", "SUPPLIER")
+                .fill("partner-login", "sara@dichtwerk")
+                .click("invite-new");
+        try (Desk sara = Desk.stranger(
+                        site,
+                        browser,
+                        admin.page()
+                                .getByTestId("link")
+                                .innerText()
+                                .substring(site.url().length()));
+                Desk first = Desk.signIn(site, browser, "operator");
+                Desk second = Desk.signIn(site, browser, "operator-2")) {
+            sara.fill("password", PASSWORD).click("join");
+            first.open("organisations").click("admit-wanted");
+            second.open("proposals").click("approve");
+        }
+        new OrganisationClient(site, site.apiKey("operator")).settle();
+        until(admin.open("partners"), "authorised", SUPPLIER);
+        assertThat(admin.page().locator("#dialog-allow input:checked")).hasCount(0);
+        admin.chooseLabel("partner", SUPPLIER)
+                .tick("commission")
+                .tick("pack")
+                .tick("ship")
+                .tick("receive")
+                .tick(SEAL)
+                .click("authorise")
+                .isTold("on its way");
+        maker.settle();
+    }
+
+    private void order() {
+        admin.open("parts")
+                .chooseLabel("allot-party", SUPPLIER)
+                .choose("allot-part", seal)
+                .fill("allot-codes", String.valueOf(SEALS))
+                .click("allot");
+        admin.open("suppliers")
+                .chooseLabel("order-supply", SEAL + " · " + SUPPLIER)
+                .fill("order-number", "PO-41")
+                .fill("order-pieces", String.valueOf(SEALS))
+                .click("order")
+                .isRefused("Choose a day");
+        admin.fill("order-day", inDays(3)).click("order").isTold("the supplier is told");
+    }
+
+    private List<String> register(Desk supplier) {
+        assertThat(supplier.page().locator("main")).containsText("You may draw codes");
+        supplier.follow("Orders to deliver")
+                .click("to-promise")
+                .fill("promise-day", inDays(2))
+                .click("promise")
+                .isTold("Your customer is told");
+        supplier.open("supplies")
+                .chooseLabel("draw-offer", SEAL + " · Domaine du Moulin")
+                .fill("draw-count", String.valueOf(SEALS))
+                .click("draw");
+        until(supplier, supplier.page().locator("[data-testid=draw-state].final"));
+        List<String> seals = supplier.click("to-list")
+                .download("fetch")
+                .lines()
+                .skip(1)
+                .map(line -> line.split(",", -1)[2])
+                .toList();
+        supplier.click("ship").isRefused("no. 1 is not registered");
+        String rows = IntStream.range(0, SEALS)
+                .mapToObj(i -> "%s,S-%d,%s,\"%s\"\n"
+                        .formatted(seals.get(i), i, LOT, GateDay.TOO_THICK.contains(i) ? "2,61" : "2,53"))
+                .collect(Collectors.joining());
+        supplier.open("partrecords")
+                .upload("file", "seals.csv", "code,serial,lot,thickness [mm]\n" + rows)
+                .click("records-check");
+        assertThat(supplier.page().getByTestId("bad-row")).hasCount(GateDay.TOO_THICK.size());
+        supplier.click("records-anyway").fill("fgoods-region", "DE-BW").click("records-commit");
+        until(supplier, "records-receipt", String.format("%,d records", SEALS));
+        return seals;
+    }
+
+    /** Returns the numbers that are printed on the cases. */
+    private List<String> packAndShip(Desk supplier) {
+        supplier.open("supplies")
+                .fill("pack-last", "20")
+                .fill("pack-each", "10")
+                .fill("pgoods-region", "DE-BW")
+                .click("pack")
+                .isTold("into 2 cases");
+        until(supplier, "case-labels", "(2)");
+        Download labels = supplier.page().waitForDownload(() -> supplier.click("case-labels"));
+        supplier.shown("week-supplies")
+                .fill("goods-region", "DE-BW")
+                .click("ship")
+                .isTold("recorded as shipped");
+        try (PDDocument pdf = Loader.loadPDF(labels.path().toFile())) {
+            return Pattern.compile("\\(00\\)[0-9]{18}")
+                    .matcher(new PDFTextStripper().getText(pdf).replaceAll("\\s", ""))
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void decide(Desk supplier, List<String> seals) {
+        clerk.open("aside")
+                .inBoth("week-aside")
+                .click("open-unit")
+                .isTold("came in: 9. Parts that stay at the gate: 1.");
+        clerk.click(row(clerk, seals.get(GateDay.MISMEASURED)).getByTestId("to-letin"))
+                .click("letin")
+                .isRefused("Write why");
+        clerk.fill("why", "Typing error, it has 2.50")
+                .shown("week-let-in")
+                .click("letin")
+                .isTold("An administrator decides");
+        admin.follow("Typing error").click("approve").isTold("Approved");
+        for (int index : GateDay.TOO_THICK) {
+            clerk.click(row(clerk, seals.get(index)).getByTestId("to-back"))
+                    .fill("why", "Too thick")
+                    .click("back")
+                    .isTold("sent back: 1");
+        }
+        maker.settle();
+        supplier.follow("Parts sent back to you: 2").inBoth("week-deliveries");
+        assertThat(supplier.page().locator("main")).containsText("its maker measured 2.61 mm");
+        supplier.click("to-arrived")
+                .fill("goods-region", "DE-BW")
+                .click("arrived")
+                .isTold("recorded as received");
+    }
+
+    private String[] build() {
+        String ref = maker.post("/api/v1/batches", "{\"product\":\"" + brake + "\",\"count\":2}")
+                .get("batch")
+                .getAsString();
+        maker.settle();
+        String[] item = Makers.codes(site, maker, ref).getFirst();
+        Page bench = clerk.open("assemble").page();
+        assertThat(bench.getByTestId("item")).isFocused();
+        bench.keyboard().type(item[2] + "\n");
+        assertThat(bench.getByTestId("parts")).isFocused();
+        clerk.fill("counted", LOT + " 1").click("assemble").isRefused(SEAL + ": Parts are missing");
+        clerk.fill("counted", LOT + " 2").click("assemble").isTold("2 parts");
+        maker.settle();
+        String sale = "{\"codes\":[\"" + item[2] + "\"],\"region\":\"DE-BW\"}";
+        assertThat(maker.call("POST", "/api/v1/sales", "application/json", sale).body())
+                .contains("capture.unchecked");
+        clerk.fill("check-items", item[2]).click("check").isTold("may leave");
+        maker.post("/api/v1/sales", sale);
+        maker.settle();
+        String page = site.url() + "/01/" + item[1] + "/21/" + item[2];
+        try (Desk buyer = Desk.stranger(site, browser, page.substring(site.url().length()))) {
+            assertThat(new FileWalk(site, browser, page)
+                            .compares(
+                                    unchanged -> {},
+                                    buyer.page().locator("[data-sha256]").getAttribute("data-sha256")))
+                    .isEqualTo("same");
+        }
+        clerk.click("scrap").isRefused("Write why");
+        return item;
+    }
+
+    private void complain(Desk supplier) {
+        admin.open("quality")
+                .fill("quality-of", LOT)
+                .fill("quality-words", "A brake leaks")
+                .fill("quality-remedy", "Find the cause")
+                .choose("quality-severity", "CRITICAL")
+                .click("quality-give")
+                .isTold("sent to the supplier");
+        admin.follow("Open quality notices").click("quality-notice").click("quality-hold");
+        supplier.follow("Quality notices to answer").click("claim").inBoth("week-claim");
+        until(admin, "claim-state", "read");
+        supplier.fill("claim-words", "A worn mould; it is replaced")
+                .click("claim-accept")
+                .isTold("Your answer is sent");
+        admin.fill("quality-reason", "It can leak")
+                .fill("quality-recall-remedy", "Do not ride")
+                .click("quality-recall")
+                .shown("week-notice");
+        assertThat(admin.page().locator("main")).containsText("accepted: A worn mould");
+        try (Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
+            second.open("approvals");
+            while (second.page().getByTestId("approve").count() > 0) {
+                second.click("approve").isTold("Approved.");
+            }
+            second.open("aside")
+                    .click(row(second, "A brake leaks").getByTestId("to-lift"))
+                    .fill("why", "Recalled instead")
+                    .click("lift")
+                    .isTold("is lifted");
+        }
+        maker.settle();
+        admin.fill("quality-closing", "Replaced").click("quality-close");
+        until(supplier, "claim-state", "settled");
+        supplier.follow(String.format("0 held, %,d recalled", SEALS));
+    }
+
+    private void audit(List<String> seals, String built) {
+        try (Desk auditor = Desk.signIn(site, browser, "auditor")) {
+            Locator figures = row(auditor.open("suppliers").inBoth("week-suppliers"), SEAL);
+            assertThat(figures.getByTestId("built-in")).hasText("2");
+            assertThat(figures.getByTestId("sent-back")).hasText("2");
+            assertThat(figures.getByTestId("way")).hasText(String.format("%,d", SEALS - GateDay.SCANNED));
+            assertThat(figures).containsText("+ " + (GateDay.SCANNED - 4) + " blocked");
+            assertThat(figures).containsText("3 out of tolerance");
+            Page trace = auditor.open("trace")
+                    .fill("trace-of", built)
+                    .click("trace-back")
+                    .shown("week-trace-brake")
+                    .page();
+            assertThat(trace.getByTestId("trace-recalled")).hasCount(2);
+            assertThat(trace.getByTestId("trace-table")).containsText(LOT);
+            assertThat(trace.getByTestId("decisions")).containsText("Checked and released");
+            auditor.fill("trace-of", seals.get(GateDay.MISMEASURED))
+                    .click("trace-back")
+                    .shown("week-trace-seal");
+            assertThat(trace.getByTestId("decisions").innerText())
+                    .contains("thickness 25.00 mm", "Typing error", "Recalled instead");
+            assertThat(trace.getByTestId("made-by")).hasText(Pattern.compile("Seal drawing[0-9a-f]{64}"));
+        }
+    }
+
+    private static String inDays(int days) {
+        return LocalDate.now(ZoneOffset.UTC).plusDays(days).toString();
+    }
+
+    private static Locator row(Desk desk, String words) {
+        return desk.page()
+                .locator("tr")
+                .filter(new Locator.FilterOptions().setHasText(words))
+                .first();
+    }
+
+    private static void until(Desk desk, String id, String words) {
+        until(desk, desk.page().getByTestId(id).filter(new Locator.FilterOptions().setHasText(words)));
+    }
+
+    /** Loads the page again until it has the element. */
+    private static void until(Desk desk, Locator wanted) {
+        boolean there = Deadline.await(Duration.ofSeconds(60 + SEALS / 20), () -> {
+            desk.page().reload();
+            return wanted.count() > 0;
+        });
+        assertThat(there)
+                .as(() -> wanted + " in " + desk.page().locator("main").innerText())
+                .isTrue();
+    }
+}
