@@ -55,6 +55,9 @@ public class MovingItems {
     private CheckingGoods checking;
 
     @Inject
+    private UnfinishedCheck unfinished;
+
+    @Inject
     private ExpectedGoodsReader reader;
 
     @Inject
@@ -145,6 +148,16 @@ public class MovingItems {
                     .map(Hindrance::trouble)
                     .toList();
         }
+        if (troubles.isEmpty() && opened == Opened.WHOLE) {
+            troubles = databases
+                    .of(
+                            who.organisation(),
+                            session -> unfinished.of(
+                                    session, CheckingGoods.Step.of(SHIP, where, whole(session, gathered.shares()))))
+                    .stream()
+                    .map(Hindrance::trouble)
+                    .toList();
+        }
         if (!troubles.isEmpty()) {
             return new Recorded.NotRecorded(troubles);
         }
@@ -177,7 +190,7 @@ public class MovingItems {
     }
 
     /** Receives goods that were shipped to this organisation. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Recorded receive(Selection selection, Optional<PlaceInput> where) {
         return record(selection, "receive", where, (share, details) -> List.of(new Receive(share.goods(), details)));
     }

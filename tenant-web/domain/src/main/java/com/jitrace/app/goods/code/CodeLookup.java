@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -143,6 +144,12 @@ public class CodeLookup {
         return MessageDigest.isEqual(
                 hidden.getBytes(StandardCharsets.UTF_8),
                 CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The codes of these items of such a batch, in their order. */
+    public List<Code> codes(Session session, OrganisationId brand, String ref, IntStream indexes) {
+        return indexes.mapToObj(derive(session, brand, session.find(CodeBatch.class, ref))::code)
+                .toList();
     }
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */

@@ -70,4 +70,22 @@ class RecordCheckTest {
                 .extracting(RecordFault::kind)
                 .containsExactly(Kind.MISSING);
     }
+
+    @Test
+    void aDecimalCommaIsStoredAsAPointAndAColumnNamedLotIsTheLot() {
+        RecordCheck.Result result = new RecordCheck(SomeParts.shaft(), SomeParts.PRODUCT, 1)
+                .check(
+                        "ABCDE/17",
+                        new RecordCheck.Typed(
+                                "S-1",
+                                "",
+                                Map.of(
+                                        "length",
+                                        new RecordCheck.Cell("10,05", "mm"),
+                                        "Lot",
+                                        new RecordCheck.Cell("L-7", ""))));
+        PartRecord record = result.record().orElseThrow();
+        assertThat(record.measured().values()).containsExactly(Map.entry("length", new Measured.Value("10.05", "mm")));
+        assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
+    }
 }

@@ -28,6 +28,8 @@ public class Navigation {
             "goods",
             "qualitynotice",
             "quality",
+            "claim",
+            "quality",
             "mail",
             "account",
             "factors",
