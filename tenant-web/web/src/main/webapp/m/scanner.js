@@ -1,7 +1,7 @@
 /* Reads codes with the camera or from a photo. No picture leaves the phone. */
 import {button, filePicker, h, pause, Refusal, say} from './ui.js';
 
-const FORMATS = ['qr_code', 'data_matrix'], CAMERA_PIXELS_MAX = 960, PHOTO_PIXELS_MAX = 2400, LOOK_MILLIS = 150, HINT_MILLIS = 10000;
+const FORMATS = ['qr_code', 'data_matrix'], CAMERA_PIXELS_MAX = 1920, PHOTO_PIXELS_MAX = 2400, LOOK_MILLIS = 150, HINT_MILLIS = 10000;
 let worker, turn = Promise.resolve();
 
 async function read(source, width, height, pixelsMax) {
@@ -28,7 +28,7 @@ const inWorker = picture => new Promise((found, failed) => {
 export const prepare = () => read(h('canvas'), 1, 1, 1);
 
 async function watch(video, hint, take) {
-  const stream = await navigator.mediaDevices?.getUserMedia({video: {facingMode: 'environment'}}).catch(() => undefined);
+  const stream = await navigator.mediaDevices?.getUserMedia({video: {facingMode: 'environment', width: {ideal: 1920}}}).catch(() => undefined);
   if (!stream) throw new Refusal('CAMERA');
   try {
     Object.assign(video, {srcObject: stream, hidden: false, muted: true});

@@ -49,6 +49,9 @@ class EveryPageIT {
                     "by-product",
                     "offer",
                     "report",
+                    "claim",
+                    "to-factors",
+                    "to-mail",
                     "quality-notice",
                     "to-revoke")
             .map(id -> "a[data-testid=" + id + "]")
@@ -68,7 +71,7 @@ class EveryPageIT {
                 Browser browser = ChromiumFinder.launch(playwright)) {
             site.awaitParts();
             OpenedThings things = new OpenedThings(site);
-            things.fillLists();
+            things.fillLists(browser);
             for (String role : ROLES) {
                 try (Desk desk = Desk.signIn(site, browser, role)) {
                     walk(site, role, desk.page(), things.addresses(role));

@@ -1,10 +1,11 @@
 package com.jitrace.acceptance.browser;
 
 import com.google.gson.JsonObject;
+import com.microsoft.playwright.Browser;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the things whose pages the demo alone does not show: reports, a quality notice, files half imported, one-time links. */
+/** Makes the things whose pages the demo alone does not show: reports, quality notices, files half imported, one-time links. */
 record OpenedThings(DemoSite site) {
     private OrganisationClient as(String role) {
         return new OrganisationClient(site, site.apiKey(role));
@@ -15,7 +16,7 @@ record OpenedThings(DemoSite site) {
     }
 
     /** Things that lists link to. A report about an unknown code goes to the operators. */
-    void fillLists() {
+    void fillLists(Browser browser) {
         for (String state : List.of("SOLD", "UNKNOWN")) {
             as("brand-admin")
                     .post(
@@ -24,14 +25,21 @@ record OpenedThings(DemoSite site) {
         }
         JsonObject part = Makers.row(
                 new OrganisationClient(site, "").get("/demo").getAsJsonObject().get("parts"), "state", "ARRIVING");
-        as("brand-admin")
+        try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+            desk.open("quality")
+                    .fill("quality-of", part.get("serial").getAsString())
+                    .fill("quality-words", "Cracks at the edge")
+                    .fill("quality-remedy", "Do not fit it")
+                    .click("quality-give");
+        }
+        as("supplier")
                 .post(
                         "/api/v1/quality-notices",
                         Makers.notice(part.get("serial").getAsString()));
     }
 
     List<String> addresses(String role) {
-        List<String> addresses = new ArrayList<>(List.of("/console/search.xhtml?q=an"));
+        List<String> addresses = new ArrayList<>(List.of("/console/search.xhtml?q=an", "/console/confirm.xhtml"));
         if (List.of("brand-admin", "brand-user", "distributor").contains(role)) {
             String rows = "code,region\n" + code(site.item("OPEN")) + ",Nowhere\nno code,DE-HH\n";
             addresses.add("/console/import.xhtml?id="
@@ -59,6 +67,7 @@ record OpenedThings(DemoSite site) {
                 "/console/signin.xhtml",
                 "/console/apply.xhtml",
                 "/console/help.xhtml",
+                "/console/forgot.xhtml",
                 applied.get("page").getAsString(),
                 "/console/join.xhtml?token=" + invited.get("token").getAsString(),
                 brand.post("/api/v1/password-links/accounts/" + colleague, "{}")

@@ -14,6 +14,7 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.entry.Stock;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,8 +43,8 @@ class BetweenOrganisationsIT {
         }
         ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
         byte[] file = ("code,region,to\n" + WINE.code(0) + ",DE-HH," + unseen + "\n").getBytes(StandardCharsets.UTF_8);
-        assertThat(WINE.asShop(
-                        () -> importing.commit(((ImportingMovements.DryRun) importing.read("ship", file)).id(), false)))
+        assertThat(WINE.asShop(() -> importing.commit(
+                        ((ImportingMovements.DryRun) importing.read("ship", file, ZoneOffset.UTC)).id(), false)))
                 .isEqualTo(new ImportingMovements.NotTaken(CODE));
         TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
     }
@@ -86,7 +87,7 @@ class BetweenOrganisationsIT {
                         admin,
                         () -> APPLICATION
                                 .the(InvitingPartners.class)
-                                .inviteNew("Wanted Twice", "guest@" + admin.accountId())))
+                                .inviteNew("Wanted Twice", "guest@" + admin.accountId(), InvitingPartners.Trade.BOTH)))
                 .toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
             List<Future<InvitingPartners.Outcome>> done = threads.invokeAll(both);

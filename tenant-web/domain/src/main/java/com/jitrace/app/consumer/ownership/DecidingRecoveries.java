@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -62,6 +63,7 @@ public class DecidingRecoveries {
 
     public OwnerAnswer<RecoveryCase.Stage> decide(String id, boolean announce) {
         SignedIn who = user.required();
+        Caller.requireRecentFactor();
         Sql undecided = Sql.of("id = ? AND decision = 'ASKED'", Sql.ascii(id));
         Optional<CaseFile> file = files(undecided).findFirst();
         if (file.isEmpty()) {
