@@ -30,7 +30,7 @@ class LimitsInTheManualTest {
                 "docs/consumer-page.md; | description | {consumer.report.ReportWords.DETAILS_CHARACTERS_MAX} characters |",
                 "docs/consumer-page.md; | unread reports of an organisation | {consumer.report.Reporting.NEW_MAX} |",
                 "docs/supply-chain.md; | cases in one step off the line | {goods.capture.PackingIntoCases.CASES_MAX} |",
-                "docs/supply-chain.md; {goods.capture.ImportFile.ROWS_MAX} rows, {goods.capture.ImportFile.COLUMNS_MAX} columns"
+                "docs/inputs.md; | movements | {goods.capture.ImportFile.ROWS_MAX} | {goods.capture.ImportFile.COLUMNS_MAX} |"
             })
     void aLimitIsTheConstantOfTheCode(String page, String text) throws Exception {
         Matcher constants = CONSTANT.matcher(text);
