@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.ImportingRecords;
