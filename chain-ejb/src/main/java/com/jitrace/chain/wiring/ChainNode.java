@@ -72,6 +72,9 @@ public final class ChainNode implements AutoCloseable {
         Identity identity = own.identity(genesis, epochs);
         Optional<Network> network = Network.exists(folder) ? Optional.of(Network.read(folder)) : Optional.empty();
         Optional<MutualTls> tls = tls(own, network);
+        // before Raft, whose threads would keep a process alive that cannot open its files
+        SegmentBlocks blocks = SegmentBlocks.open(folder, genesis.chainId()).expecting(settings.seen());
+        RocksState state = RocksState.open(folder.resolve("state"));
         RatisOrdering ordering = new RatisOrdering(new RatisOrdering.Settings(
                 // Ratis recovers every group in its folder, so each epoch has a folder of its own.
                 folder.resolve(epochs.documents().isEmpty() ? RATIS : RATIS + "-" + epochs.present(genesis)),
@@ -92,8 +95,6 @@ public final class ChainNode implements AutoCloseable {
             peers = sockets;
             neighbours = Optional.of(new Neighbours(folder, network.get(), tls, sockets, ordering));
         }
-        SegmentBlocks blocks = SegmentBlocks.open(folder, genesis.chainId()).expecting(settings.seen());
-        RocksState state = RocksState.open(folder.resolve("state"));
         Node node = Node.start(new Node.Parts(
                 genesis,
                 identity,

@@ -204,10 +204,17 @@ class FaultsIT {
                 String what = damage(member.home.resolve("chain").resolve(where), random);
                 member.start();
                 System.out.println("faults: " + what);
+                // a fixed aim: on a busy machine a node that catches up stays some blocks behind the others' newest
+                long aim = four.members
+                                .get(four.members.indexOf(member) == 0 ? 1 : 0)
+                                .head()
+                                .height()
+                        + 1;
                 Four.await(
                         "it starts or says why not after " + what,
                         () -> !member.running()
-                                || member.up && (!haltReason(member).equals("-") || caughtUp(four, member)));
+                                || member.up
+                                        && (!haltReason(member).equals("-") || Electorate.heightOf(member) >= aim));
                 String outcome;
                 if (!member.running()) {
                     outcome = "does not start: " + lastLine(member);
@@ -235,14 +242,15 @@ class FaultsIT {
         }
     }
 
-    private static boolean caughtUp(Four four, Four.Member member) {
-        Four.Member other = four.members.get(four.members.indexOf(member) == 0 ? 1 : 0);
-        try {
-            long height = other.head().height();
-            return member.head().height() >= height;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
+    @Test
+    void aNodeThatCannotOpenItsStateSaysWhyAndEnds() throws Exception {
+        try (Four four = new Four(folder, 1, 0)) {
+            Four.Member member = four.members.getFirst();
+            Files.writeString(
+                    Files.createDirectories(member.home.resolve("chain/state")).resolve("CURRENT"), "torn");
+            member.start();
+            Four.await("it ends", () -> !member.running());
+            assertThat(member.log()).contains("remove its folder chain/state");
         }
     }
 
