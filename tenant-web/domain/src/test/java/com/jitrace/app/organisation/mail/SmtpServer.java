@@ -10,20 +10,28 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import javax.net.ServerSocketFactory;
 
 /** A small mail server on this machine (RFC 5321). It knows no mailbox whose name begins with "unknown". */
 public final class SmtpServer implements AutoCloseable {
+    static final String PASSWORD = "of the mail server";
+
     private final ServerSocket socket;
     private final List<Map.Entry<String, String>> received = new CopyOnWriteArrayList<>();
     private volatile boolean down;
 
     public SmtpServer() {
+        this(ServerSocketFactory.getDefault());
+    }
+
+    SmtpServer(ServerSocketFactory sockets) {
         try {
-            socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+            socket = sockets.createServerSocket(0, 10, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -65,7 +73,14 @@ public final class SmtpServer implements AutoCloseable {
         out.print("220 test\r\n");
         String to = "";
         for (String line = in.readLine(); line != null && !line.equals("QUIT"); line = in.readLine()) {
-            if (line.startsWith("RCPT")) {
+            if (line.startsWith("EHLO")) {
+                out.print("250-test\r\n250-AUTH PLAIN\r\n");
+            } else if (line.startsWith("AUTH PLAIN ")) {
+                String login =
+                        new String(Base64.getDecoder().decode(line.replace("AUTH PLAIN ", "")), StandardCharsets.UTF_8);
+                out.print(login.endsWith("\0" + PASSWORD) ? "235 ok\r\n" : "535 wrong password\r\n");
+                continue;
+            } else if (line.startsWith("RCPT")) {
                 to = line.replaceAll(".*<|>.*", "");
             } else if (line.equals("DATA")) {
                 out.print("354 go on\r\n");
