@@ -34,13 +34,14 @@
 
   // Who clicks twice sends once: until the next page is there, or for a moment when the answer is a file.
   const SENT_MILLIS = 3000;
-  const sent = new WeakSet();
+  const sent = new Set();
   document.addEventListener('submit', event => {
     const form = event.target;
     if (form.method === 'get' || event.defaultPrevented) return;
-    if (sent.has(form)) return event.preventDefault();
-    sent.add(form);
-    setTimeout(() => sent.delete(form), SENT_MILLIS);
+    const click = [...new FormData(form, event.submitter)].join();
+    if (sent.has(click)) return event.preventDefault();
+    sent.add(click);
+    setTimeout(() => sent.delete(click), SENT_MILLIS);
   });
 
   // A file that would be refused for its size is refused before it is sent: a server that stops reading is not heard.

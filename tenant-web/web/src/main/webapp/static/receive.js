@@ -139,6 +139,7 @@ function start() {
   const worded = (key, ...values) => words[key].replace(/\{(\d)}/g, (_, at) => values[at]);
   const sentences = result => [...(result.say ? [result.say] : []), ...(result.unit ? ofUnit(result) : (result.reasons || []).map(one => reason(one.code || one))),
     ...(result.deviations || []).map(one => worded(`finding.${one.by}${one.found ? '' : '-missing'}`, one.name, one.found, one.expected)),
+    ...(result.keyboard ? [words.keyboard] : []),
     ...(result.toMeasure ? [worded('live.to-measure', result.toMeasure)] : [])];
   const ofUnit = result => [words['unit-parts'].replace('{0}', result.parts),
     ...result.reasons.filter(one => !result.troubles.some(some => some.reasons.includes(one.code))).map(one => words[`unit.${one.code}`] || reason(one.code)),

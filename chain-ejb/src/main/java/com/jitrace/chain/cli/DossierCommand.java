@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code verify DOSSIER.zip [hash of the genesis]}: verifies the dossier of an item and prints what is proved and what is not. */
+/** {@code verify DOSSIER.zip [hash of the genesis]}: verifies the dossier of an item, or an organisation's export, and prints what is proved and what is not. */
 record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
     private static final String HASH = "[0-9a-f]{64}";
 
@@ -27,9 +27,13 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
     }
 
     int run() {
-        DossierCheck.Sound sound;
         try {
-            sound = new DossierCheck(Dossier.read(zip)).check();
+            Optional<ExportCheck.Sound> export = ExportCheck.of(zip);
+            if (export.isPresent()) {
+                report(export.get());
+            } else {
+                report(new DossierCheck(Dossier.read(zip)).check());
+            }
         } catch (Dossier.Wrong e) {
             out.println("refused: " + e.getMessage());
             return VerifyCommand.CORRUPT;
@@ -37,11 +41,27 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
             out.println("unreadable: " + e.getMessage());
             return VerifyCommand.UNREADABLE;
         }
-        if (genesis.isPresent() && !genesis.get().equals(sound.chainId())) {
-            out.println("refused: genesis.json: its hash is " + sound.chainId() + ", not " + genesis.get());
-            return VerifyCommand.CORRUPT;
+        if (genesis.isEmpty()) {
+            out.println("not compared: the genesis; give its hash, from elsewhere, as a further argument");
         }
-        out.println("chain " + sound.chainId());
+        return VerifyCommand.SOUND;
+    }
+
+    private void reportChain(String chainId) throws Dossier.Wrong {
+        if (genesis.isPresent() && !genesis.get().equals(chainId)) {
+            throw new Dossier.Wrong("genesis.json", "its hash is " + chainId + ", not " + genesis.get());
+        }
+        out.println("chain " + chainId);
+    }
+
+    private void report(ExportCheck.Sound sound) throws Dossier.Wrong {
+        reportChain(sound.chainId());
+        out.println("sound: an export with " + sound.proofs() + " proofs, each to a log that a quorum signed");
+        out.println("not proved: its tables, codes and files, and that no entry was left out");
+    }
+
+    private void report(DossierCheck.Sound sound) throws Dossier.Wrong {
+        reportChain(sound.chainId());
         out.println("sound: the pack of " + sound.of() + ", " + sound.files() + " files as the manifest names them");
         out.println("proved: " + sound.entries() + " entries are in the log of " + sound.size() + " leaves that "
                 + sound.signers() + " validators signed, a quorum of the genesis or of its successors");
@@ -50,9 +70,5 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
         out.println("proved: " + sound.documents() + " documents are the ones that entries, records or documents name");
         out.println("not proved: that no entry, record or document was left out, and that the thing in hand is the one"
                 + " its code was made for");
-        if (genesis.isEmpty()) {
-            out.println("not compared: the genesis; give its hash, from elsewhere, as a further argument");
-        }
-        return VerifyCommand.SOUND;
     }
 }

@@ -13,6 +13,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What people do with their accounts, in a browser, with a mail server. */
 class AccountsIT {
@@ -103,6 +105,11 @@ class AccountsIT {
         try (PasskeyWalk walk = new PasskeyWalk(site, browser)) {
             walk.walk();
         }
+    }
+
+    @Test
+    void aBrandTakesEverythingAlongAnnouncesItsEndAndStays(@TempDir Path folder) throws Exception {
+        new LeavingWalk(site, browser, folder.resolve("export.zip")).walk();
     }
 
     private static Desk invite(Desk admin, String login, String address) {

@@ -52,6 +52,7 @@ class EveryPageIT {
                     "claim",
                     "to-factors",
                     "to-mail",
+                    "to-leaving",
                     "quality-notice",
                     "to-revoke")
             .map(id -> "a[data-testid=" + id + "]")
@@ -74,7 +75,7 @@ class EveryPageIT {
             things.fillLists(browser);
             for (String role : ROLES) {
                 try (Desk desk = Desk.signIn(site, browser, role)) {
-                    walk(site, role, desk.page(), things.addresses(role));
+                    walk(site, role, desk.page(), things.addresses(role, desk));
                 }
             }
             try (Desk desk = Desk.stranger(site, browser, "/console/signin.xhtml")) {
@@ -110,7 +111,7 @@ class EveryPageIT {
         while (!open.isEmpty()) {
             String address = open.remove();
             String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*", "").replaceAll("[?&]", "-");
-            if (seen.add((ALL || kind.equals("home") ? role : "") + kind)) {
+            if (seen.add((ALL || List.of("home", "quality").contains(kind) ? role : "") + kind)) {
                 for (String language : ALL ? List.of("en", "zh-CN") : List.of("zh-CN")) {
                     for (String theme : ALL ? List.of("light", "dark") : List.of("dark")) {
                         assertThat(page.navigate(site.url() + address + (address.contains("?") ? "&" : "?") + "lang="

@@ -42,7 +42,7 @@ final class JoinedNode implements AutoCloseable {
         return new JoinedNode(find(KEY, said), builder.start());
     }
 
-    private static String[] command(String... words) {
+    static String[] command(String... words) {
         String[] command = new String[words.length + 4];
         command[0] = Path.of(System.getProperty("java.home"), "bin/java").toString();
         command[1] = "-Xmx128m";

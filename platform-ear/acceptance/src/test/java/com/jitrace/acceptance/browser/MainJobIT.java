@@ -87,9 +87,12 @@ class MainJobIT {
         brand.open("products")
                 .upload("file", "bad.csv", CATALOGUE.replace("13.5", "135").replace("134383", "134384"))
                 .click("check-file")
-                .isRefused("The file has 2 problems")
                 .shown("console-catalogue-problems");
-        brand.upload("file", "catalogue.csv", CATALOGUE).click("take-file").isTold("1 product is on its way");
+        assertThat(brand.page().getByTestId("import-summary").innerText()).contains("The file has 2 problems");
+        brand.open("products")
+                .upload("file", "catalogue.csv", CATALOGUE)
+                .click("take-file")
+                .isTold("1 product is on its way");
         brand.open("goods").untilFinal("submission");
     }
 

@@ -15,6 +15,18 @@ record OpenedThings(DemoSite site) {
         return link.replaceFirst(".*/", "");
     }
 
+    private String part() {
+        return Makers.row(
+                        new OrganisationClient(site, "")
+                                .get("/demo")
+                                .getAsJsonObject()
+                                .get("parts"),
+                        "state",
+                        "ARRIVING")
+                .get("serial")
+                .getAsString();
+    }
+
     /** Things that lists link to. A report about an unknown code goes to the operators. */
     void fillLists(Browser browser) {
         for (String state : List.of("SOLD", "UNKNOWN")) {
@@ -23,27 +35,39 @@ record OpenedThings(DemoSite site) {
                             "/api/v1/items/00000000000000/" + code(site.item(state)) + "/reports",
                             "{\"kind\":\"OTHER\",\"details\":\"seen on a market\"}");
         }
-        JsonObject part = Makers.row(
-                new OrganisationClient(site, "").get("/demo").getAsJsonObject().get("parts"), "state", "ARRIVING");
+
         try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
             desk.open("quality")
-                    .fill("quality-of", part.get("serial").getAsString())
+                    .fill("quality-of", part())
                     .fill("quality-words", "Cracks at the edge")
                     .fill("quality-remedy", "Do not fit it")
-                    .click("quality-give");
+                    .choose("quality-severity", "MAJOR")
+                    .click("quality-give")
+                    .isTold("sent to the supplier");
         }
-        as("supplier")
-                .post(
-                        "/api/v1/quality-notices",
-                        Makers.notice(part.get("serial").getAsString()));
+        as("supplier").post("/api/v1/quality-notices", Makers.notice(part()));
     }
 
-    List<String> addresses(String role) {
+    List<String> addresses(String role, Desk desk) {
         List<String> addresses = new ArrayList<>(List.of("/console/search.xhtml?q=an", "/console/confirm.xhtml"));
         if (List.of("brand-admin", "brand-user", "distributor").contains(role)) {
             String rows = "code,region\n" + code(site.item("OPEN")) + ",Nowhere\nno code,DE-HH\n";
             addresses.add("/console/import.xhtml?id="
                     + as(role).post("/api/v1/imports?act=sell", "text/csv", rows)
+                            .get("id")
+                            .getAsString());
+        }
+        if (List.of("brand-admin", "brand-user").contains(role)) {
+            desk.open("products")
+                    .upload("file", "wines.csv", "EAN,name,Price\n123,Brut,9.90\n")
+                    .click("check-file");
+            addresses.add(desk.page().url().substring(site.url().length()));
+        } else if (role.equals("supplier")) {
+            addresses.add("/console/partrecords.xhtml?id="
+                    + as(role).post(
+                                    "/api/v1/partrecords/imports",
+                                    "text/csv",
+                                    "code,Shift\n" + part() + ",late\nno code,\n")
                             .get("id")
                             .getAsString());
         }

@@ -2,9 +2,12 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,7 +25,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import java.util.stream.Collectors;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,27 @@ class OrdinaryInputsIT {
     static void stop() {
         playwright.close();
         site.close();
+    }
+
+    private static void namesTheKeyboard(Desk desk, String gate) {
+        String swapped = codes.stream()
+                .map(row -> row[2])
+                .filter(code -> code.matches(".{5}[^YZ]*Y[^YZ]*"))
+                .map(code -> code.replace('Y', '#').replace('Z', 'Y').replace('#', 'Z'))
+                .filter(code -> new OrganisationClient(site, "")
+                        .call("GET", "/c/" + code + "?format=json", JSON, "")
+                        .body()
+                        .contains("MISTYPED"))
+                .findFirst()
+                .orElseThrow();
+        for (String page : List.of("/verify?code=", "/console/trace.xhtml?way=back&of=")) {
+            desk.page().navigate(site.url() + page + swapped);
+            assertThat(desk.page().locator("main").innerText()).contains("scanner and keyboard");
+        }
+        desk.page().navigate(site.url() + "/console/receive.xhtml?gate=" + gate);
+        GateDesk.connected(desk.page());
+        desk.page().keyboard().type(swapped + "\n");
+        GateDesk.answered(desk.page(), "REJECT", "scanner and keyboard");
     }
 
     private static List<String> forms(String code, String gtin) throws IOException {
@@ -130,6 +156,7 @@ class OrdinaryInputsIT {
                         .as("script " + form)
                         .isEqualTo(code);
             }
+            namesTheKeyboard(desk, gate);
         }
     }
 
@@ -189,6 +216,60 @@ class OrdinaryInputsIT {
                 .hasToString("[\"descripton\"]");
         assertThat(Makers.row(brand.get("/api/v1/products"), "name", "New").toString())
                 .contains("\"Dry\"", "\"white\"", "\"12.5\"", "\"750\"");
+    }
+
+    @Test
+    void aCatalogueIsMatchedAndCorrectedOnThePageByItsOwnerAlone() {
+        try (Desk desk = Desk.signIn(site, browser, "brand-user");
+                Desk other = Desk.signIn(site, browser, "brand-admin")) {
+            desk.open("products")
+                    .upload("file", "list.csv", "Preisliste\nEAN;Wein;Beschreibung\n9506000140460;Spätlese;intern\n")
+                    .click("take-file");
+            other.page().navigate(desk.page().url());
+            assertThat(other.page().getByTestId("import-summary").innerText()).contains("no such import");
+            desk.choose("column-1", "name").click("mend").shown("inputs-catalogue");
+
+            desk.fill("cell-3-0", "9506000140469")
+                    .click("mend")
+                    .chooseLabel("column-2", "Not used")
+                    .click("import-commit")
+                    .click("import-commit")
+                    .isTold("1 product is on its way");
+        }
+        assertThat(Makers.row(brand.get("/api/v1/products"), "name", "Spätlese").toString())
+                .contains("9506000140469")
+                .doesNotContain("intern");
+        HttpResponse<String> first = brand.call("GET", "/api/v1/products?limit=1", JSON, "");
+        assertThat(JsonParser.parseString(first.body()).getAsJsonArray()).hasSize(1);
+        assertThat(first.headers().firstValue("Link").orElseThrow()).contains("?offset=1&limit=1");
+    }
+
+    @Test
+    void aPhotoWithTooManyBytesIsDrawnSmallerInTheBrowser() throws IOException {
+        BufferedImage noise = new BufferedImage(2_400, 1_800, BufferedImage.TYPE_INT_RGB);
+        noise.setRGB(0, 0, 2_400, 1_800, new Random(25).ints(2_400L * 1_800).toArray(), 0, 2_400);
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        ImageIO.write(noise, "png", png);
+        assertThat(png.size()).isGreaterThan(12_000_000);
+        try (Desk reader = Desk.stranger(
+                site, browser, "/report/01/" + codes.get(5)[1] + "/21/" + codes.get(5)[2] + "?kind=DIFFERS")) {
+            reader.upload("photo1", new FilePayload("seal.png", "image/png", png.toByteArray()));
+            reader.page().locator("form[method=post] button").first().click();
+            reader.page().getByTestId("step-3").waitFor();
+        }
+    }
+
+    @Test
+    void theJourneyOfAUnitHasItsPlaces() {
+        String sscc = "106141411234567897";
+        brand.post(
+                "/api/v1/packings",
+                "{\"codes\":[\"" + codes.get(6)[2] + "\"],\"sscc\":\"" + sscc + "\",\"region\":\"DE-HE\"}");
+        brand.settle();
+        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+            desk.page().navigate(site.url() + "/console/item.xhtml?code=" + sscc);
+            assertThat(desk.page().locator("ol.way").innerText()).contains("Hesse");
+        }
     }
 
     private static String template(String name) throws IOException {

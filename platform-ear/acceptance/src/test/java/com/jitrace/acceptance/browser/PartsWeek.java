@@ -179,12 +179,20 @@ final class PartsWeek {
                 .toList();
         supplier.click("ship").isRefused("no. 1 is not registered");
         String rows = IntStream.range(0, SEALS)
-                .mapToObj(i -> "%s,S-%d,%s,\"%s\"\n"
+                .mapToObj(i -> "%s,S-%d,%s,\"%s\",18.12.2026\n"
                         .formatted(seals.get(i), i, LOT, GateDay.TOO_THICK.contains(i) ? "2,61" : "2,53"))
                 .collect(Collectors.joining());
         supplier.open("partrecords")
-                .upload("file", "seals.csv", "code,serial,lot,thickness [mm]\n" + rows)
-                .click("records-check");
+                .upload("file", "seals.csv", "Etikett,serial,lot,Dicke,Datum\n" + rows.replaceFirst("2,53", "25,3"))
+                .click("records-check")
+                .choose("column-3", "thickness [mm]")
+                .chooseLabel("column-4", "Not used")
+                .click("mend")
+                .shown("week-file")
+                .fill("cell-2-3", "2,53")
+                .click("mend");
+        assertThat(supplier.page().getByTestId("records-summary"))
+                .containsText(String.format("In order: %,d. Deviating: 2. With a fault: 0.", SEALS - 2));
         assertThat(supplier.page().getByTestId("bad-row")).hasCount(GateDay.TOO_THICK.size());
         supplier.click("records-anyway").fill("fgoods-region", "DE-BW").click("records-commit");
         until(supplier, "records-receipt", String.format("%,d records", SEALS));

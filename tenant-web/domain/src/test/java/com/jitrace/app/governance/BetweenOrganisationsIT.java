@@ -5,18 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.capture.AssemblyRecorder;
 import com.jitrace.app.goods.capture.ImportingMovements;
 import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.PackingItems;
 import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Stock;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -47,6 +54,38 @@ class BetweenOrganisationsIT {
                         ((ImportingMovements.DryRun) importing.read("ship", file, ZoneOffset.UTC)).id(), false)))
                 .isEqualTo(new ImportingMovements.NotTaken(CODE));
         TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
+    }
+
+    @Test
+    void aCopiedNumberDoesNotHideAUnitOfTheAddressee() {
+        String sscc = "106141411234567897";
+        PackingItems packing = APPLICATION.the(PackingItems.class);
+        PackingItems.Waiting own = (PackingItems.Waiting) WINE.asBrand(
+                () -> packing.pack(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty()));
+        WINE.ship(WINE.items(12, 12));
+        WINE.receive(WINE.items(12, 12));
+        long now = APPLICATION.clock().millis();
+        WINE.asBrand(() -> APPLICATION
+                .the(Authorising.class)
+                .authorise(
+                        WINE.shop().party(WINE.brand()),
+                        new Authorising.Scope(
+                                Set.of(Act.PACK), Set.of(WINE.product()), Set.of("*"), now, now + 3_600_000)));
+        APPLICATION.settle();
+        APPLICATION.clock().move(Duration.ofMinutes(1));
+        WINE.asShop(() -> packing.pack(
+                WINE.items(12, 12), Optional.empty(), Optional.of(sscc), Optional.of(TestChannel.HAMBURG)));
+        APPLICATION.settle();
+        TestChannel.certified(WINE.asShop(() -> APPLICATION
+                .the(MovingItems.class)
+                .ship(new Selection.OfUnit(sscc), WINE.brand().party(WINE.brand()), Optional.of(TestChannel.HAMBURG))));
+
+        Optional<String> found = APPLICATION
+                .the(Databases.class)
+                .of(
+                        WINE.brand().id(),
+                        session -> APPLICATION.the(UnitLabels.class).unit(session, sscc));
+        assertThat(found).contains(own.unit());
     }
 
     private static Recorded ship(String to) {

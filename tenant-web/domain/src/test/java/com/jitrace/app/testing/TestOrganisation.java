@@ -77,6 +77,10 @@ public final class TestOrganisation {
                 application.the(Organisations.class).register(Organisation.Kind.OPERATOR, "Test operator", null, ""));
     }
 
+    public String name() {
+        return name;
+    }
+
     public OrganisationId id() {
         return id;
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
-/** Lets a consumer report a problem without an account. Reports about codes that no brand issued go to the operators. */
+/** Lets a consumer report a problem without an account. Reports about codes that no brand issued, or whose brand has left, go to the operators. */
 @ApplicationScoped
 public class Reporting {
     public static final int PHOTOS_MAX = 3;
@@ -84,7 +84,8 @@ public class Reporting {
         if (uploads.size() > PHOTOS_MAX) {
             faults.add("report.photos-many");
         }
-        Optional<OrganisationId> reader = organisation(subject);
+        Optional<OrganisationId> reader =
+                brand(subject).filter(brand -> !organisations.hasEnded(brand)).or(this::operators);
         if (reader.isEmpty()) {
             faults.add("report.nobody");
         }
@@ -120,12 +121,12 @@ public class Reporting {
 
     /** The report with this token about this code. */
     public Optional<ProblemReport> find(ProblemReport.Subject subject, String token) {
-        return organisation(subject).flatMap(id -> databases.of(id, session -> found(session, token)));
+        return keeper(subject, token).flatMap(id -> databases.of(id, session -> found(session, token)));
     }
 
     /** The same with its photos and the verdict of that time. */
     public Optional<ReportFile> file(ProblemReport.Subject subject, String token) {
-        return organisation(subject)
+        return keeper(subject, token)
                 .flatMap(id -> databases.of(
                         id, session -> found(session, token).map(report -> ReportFile.of(session, report))));
     }
@@ -136,7 +137,7 @@ public class Reporting {
         if (tidy.isEmpty() || tidy.length() > CONTACT_CHARACTERS_MAX) {
             return false;
         }
-        return organisation(subject)
+        return keeper(subject, token)
                 .map(id -> databases.of(id, session -> {
                     Optional<ProblemReport> report =
                             found(session, token).filter(one -> one.status() != ReportStatus.CLOSED);
@@ -152,14 +153,23 @@ public class Reporting {
                 .uniqueResultOptional();
     }
 
-    private Optional<OrganisationId> organisation(ProblemReport.Subject subject) {
-        return Code.read(subject.serial())
-                .flatMap(decoding::locate)
-                .map(IssuedItem::brand)
-                .or(() -> organisations.all().stream()
-                        .filter(one -> one.kind() == Organisation.Kind.OPERATOR)
-                        .map(Organisation::id)
-                        .findFirst());
+    /** The organisation that has the report with this token, if any has. */
+    private Optional<OrganisationId> keeper(ProblemReport.Subject subject, String token) {
+        return brand(subject)
+                .filter(brand ->
+                        databases.of(brand, session -> found(session, token).isPresent()))
+                .or(this::operators);
+    }
+
+    private Optional<OrganisationId> brand(ProblemReport.Subject subject) {
+        return Code.read(subject.serial()).flatMap(decoding::locate).map(IssuedItem::brand);
+    }
+
+    private Optional<OrganisationId> operators() {
+        return organisations.all().stream()
+                .filter(one -> one.kind() == Organisation.Kind.OPERATOR)
+                .map(Organisation::id)
+                .findFirst();
     }
 
     private String secret() {

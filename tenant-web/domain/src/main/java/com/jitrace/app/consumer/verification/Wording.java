@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
@@ -51,6 +52,9 @@ public record Wording(Verdict verdict, Texts text) {
         verdict.owner()
                 .flatMap(Owner::recovery)
                 .ifPresent(recovery -> notes.add(text.say("note.recovery", day(recovery.from()))));
+        if (LabelText.suggestsOtherKeyboard(verdict.code())) {
+            notes.add(text.say("receiving.keyboard"));
+        }
         verdict.record().waiting().forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
         if (verdict.record().still()) {
             notes.add(text.say("note.still"));

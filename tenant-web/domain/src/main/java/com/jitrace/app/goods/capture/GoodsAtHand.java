@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -55,7 +56,17 @@ public class GoodsAtHand {
 
     /** A unit whose contents this organisation may see. */
     public record UnitView(
-            PackedUnit unit, String sscc, List<Lot> contents, List<String> units, List<UnitEvent> journey) {
+            PackedUnit unit,
+            String sscc,
+            List<Lot> contents,
+            List<String> units,
+            List<UnitEvent> journey,
+            Map<Long, String> regions) {
+        /** Where a step was recorded; "" when it names no place, or this organisation was not told of it. */
+        public String region(UnitEvent step) {
+            return regions.getOrDefault(step.leafIndex(), "");
+        }
+
         public int count() {
             return contents.stream().mapToInt(Lot::count).sum();
         }
@@ -150,7 +161,8 @@ public class GoodsAtHand {
                                         .inside(unit.id()).stream()
                                                 .map(PackedUnit::id)
                                                 .toList(),
-                                new Units(session).journey(unit.id()))));
+                                new Units(session).journey(unit.id()),
+                                new Units(session).regions(unit.id()))));
     }
 
     private Lot lot(Session session, ItemRun row) {

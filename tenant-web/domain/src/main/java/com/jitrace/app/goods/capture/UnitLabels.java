@@ -64,6 +64,18 @@ public class UnitLabels {
         }
     }
 
+    /** A copied number must not hide a unit that is in use here, so its label counts as the older one. */
+    private void keepOfSender(Session session, String unit, Sscc sscc) {
+        if (session.find(UnitLabel.class, unit) == null) {
+            long since = unit(session, sscc.value())
+                    .filter(first -> isRecent(session, sscc)
+                            && !new Units(session).contents(first).isEmpty())
+                    .map(first -> session.find(UnitLabel.class, first).createdAt() - 1)
+                    .orElseGet(clock::millis);
+            session.persist(new UnitLabel(unit, sscc, since));
+        }
+    }
+
     /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
     void tell(OrganisationId sender, List<String> sent, String toParty) {
         if (sent.isEmpty()) {
@@ -86,7 +98,7 @@ public class UnitLabels {
         organisations
                 .partyById(toParty)
                 .ifPresent(party -> databases.of(party.organisation(), session -> {
-                    known.forEach(label -> keep(session, label.unitId(), new Sscc(label.sscc())));
+                    known.forEach(label -> keepOfSender(session, label.unitId(), new Sscc(label.sscc())));
                     return true;
                 }));
     }

@@ -34,7 +34,7 @@ final class CatalogueFile {
                     Pattern.compile("(product)?description|beschreibung|descripcion|descrizione|(产品|商品)?(描述|说明)"));
 
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
-    private static final TableKind KIND = new TableKind(
+    static final TableKind KIND = new TableKind(
             BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
@@ -65,22 +65,35 @@ final class CatalogueFile {
     static Content read(
             byte[] bytes, Function<Map<String, String>, List<Problem>> packs, BinaryOperator<String> canonical) {
         try {
-            return new CatalogueFile(packs, canonical).read(KIND.read(bytes));
+            return read(KIND.read(bytes), packs, canonical);
         } catch (UnreadableTable e) {
-            String key = e.why().key();
-            // REST clients know these causes by the codes of catalogues
-            String code = switch (key) {
-                case "table.too-large" -> "import.too-large";
-                case "table.too-many-rows" -> "import.too-many-rows";
-                case "table.quote" -> "import.not-csv";
-                default -> key;
-            };
-            return new Content(
-                    List.of(), List.of(new RowProblem(0, "", "", code, e.why().arguments())), List.of());
+            return unreadable(e);
         }
     }
 
-    private static Optional<String> meaning(String header) {
+    static Content read(
+            Table table, Function<Map<String, String>, List<Problem>> packs, BinaryOperator<String> canonical) {
+        try {
+            return new CatalogueFile(packs, canonical).read(table);
+        } catch (UnreadableTable e) {
+            return unreadable(e);
+        }
+    }
+
+    private static Content unreadable(UnreadableTable e) {
+        String key = e.why().key();
+        // REST clients know these causes by the codes of catalogues
+        String code = switch (key) {
+            case "table.too-large" -> "import.too-large";
+            case "table.too-many-rows" -> "import.too-many-rows";
+            case "table.quote" -> "import.not-csv";
+            default -> key;
+        };
+        return new Content(
+                List.of(), List.of(new RowProblem(0, "", "", code, e.why().arguments())), List.of());
+    }
+
+    static Optional<String> meaning(String header) {
         String folded = Spelling.fold(header);
         return FIELDS.entrySet().stream()
                 .filter(field -> field.getValue().matcher(folded).matches())

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.Statement;
@@ -79,12 +80,9 @@ public class DescribingProducts {
         this.user = user;
     }
 
-    /** Checks a catalogue file and counts its products; writes nothing. */
-    public Import dryRun(byte[] file) {
-        CatalogueFile.Content content = read(file);
-        return content.problems().isEmpty()
-                ? new Described(0, content.rows().size(), content.notes())
-                : new Faulty(content.problems());
+    /** Checks a catalogue; writes nothing. */
+    CatalogueFile.Content check(Table table) {
+        return ownOnly(CatalogueFile.read(table, packs::problems, packs::canonical));
     }
 
     /** The published data of the signed-in brand's product with this GTIN. */
@@ -102,7 +100,10 @@ public class DescribingProducts {
 
     /** Imports a catalogue file. */
     public Import take(byte[] file) {
-        CatalogueFile.Content content = read(file);
+        return take(read(file));
+    }
+
+    Import take(CatalogueFile.Content content) {
         if (!content.problems().isEmpty()) {
             return new Faulty(content.problems());
         }

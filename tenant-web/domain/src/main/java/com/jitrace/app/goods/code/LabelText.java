@@ -152,6 +152,11 @@ public record LabelText(String gtin, String serial, String sscc) {
         return Code.read(of(seen).serial());
     }
 
+    /** Whether the text is no code, but would be one on another keyboard. Nothing is looked up, so this tells nothing about issued codes. */
+    public static boolean suggestsOtherKeyboard(String seen) {
+        return code(seen).isEmpty() && !onOtherKeyboards(seen).isEmpty();
+    }
+
     /** The codes that a scanner may have meant if the keyboard is set to another language. One in 32 typing errors looks the same. */
     public static List<Code> onOtherKeyboards(String seen) {
         return KEYBOARDS.entrySet().stream()

@@ -3,23 +3,15 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -36,7 +28,6 @@ public class WritingCodeExport implements JobHandler {
     private static final String INNER_HEADER = ",inner_code";
     private static final String LINE_END = "\r\n";
 
-    private static final int BUFFER_BYTES = 1 << 16;
     private static final int ITEMS_PER_LOOK = 256;
 
     private final Databases databases;
@@ -58,39 +49,39 @@ public class WritingCodeExport implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         CodeExport export = CodeExport.read(run.parameters());
-        BatchCodes codes = databases.of(
-                run.organisation(),
-                session -> decoding.derive(session, run.organisation(), session.find(CodeBatch.class, export.ref())));
-        MessageDigest sha256 = sha256();
-        try (OutputStream out = new BufferedOutputStream(new DigestOutputStream(open(run), sha256), BUFFER_BYTES)) {
+        BatchCodes codes = codes(run, export.ref());
+        SecretResult result = new SecretResult(run);
+        try (OutputStream out = result.open()) {
             switch (export.format()) {
-                case CSV -> writeLines(run, export, codes, out);
+                case CSV -> writeLines(export, codes, out, item -> tell(run, export, item));
                 case SVG -> writeLabels(run, export, codes, out);
                 case PDF -> writeSheets(run, export, codes, out);
                 case ZPL -> writeCommands(run, export, codes, out);
             }
         }
         return new JobResult.Finished(
-                Optional.of(new JobResult.ResultFile(
-                        export.fileName(),
-                        export.format().mediaType,
-                        export.count(),
-                        Files.size(run.file()),
-                        HexFormat.of().formatHex(sha256.digest()),
-                        true)),
+                Optional.of(result.written(export.fileName(), export.format().mediaType, export.count())),
                 export.ref());
     }
 
-    /** Creates the file so that only this process's user can ever read it; a file from an interrupted run is deleted. */
-    private static OutputStream open(JobRun run) throws IOException {
-        Files.deleteIfExists(run.file());
-        return Channels.newOutputStream(Files.newByteChannel(
-                run.file(),
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+    /**
+     * Writes all codes of a batch with the hidden ones as CSV, for a job that two people have approved.
+     *
+     * @param written hears the index of each item
+     */
+    public void writeBatch(JobRun run, String ref, OutputStream out, IntConsumer written) throws IOException {
+        BatchCodes codes = codes(run, ref);
+        writeLines(new CodeExport(ref, CodeExport.Format.CSV, 0, codes.count() - 1, true), codes, out, written);
     }
 
-    private void writeLines(JobRun run, CodeExport export, BatchCodes codes, OutputStream out) throws IOException {
+    private BatchCodes codes(JobRun run, String ref) {
+        return databases.of(
+                run.organisation(),
+                session -> decoding.derive(session, run.organisation(), session.find(CodeBatch.class, ref)));
+    }
+
+    private void writeLines(CodeExport export, BatchCodes codes, OutputStream out, IntConsumer written)
+            throws IOException {
         out.write((HEADER + (export.secret() ? INNER_HEADER : "") + LINE_END).getBytes(StandardCharsets.US_ASCII));
         String gtin = codes.gtin().value();
         for (int item = export.first(); item <= export.last(); item++) {
@@ -98,7 +89,7 @@ public class WritingCodeExport implements JobHandler {
             String line = item + "," + gtin + "," + code.value() + "," + baseUrl.digitalLink(gtin, code.value())
                     + (export.secret() ? "," + codes.inner(code) : "") + LINE_END;
             out.write(line.getBytes(StandardCharsets.US_ASCII));
-            tell(run, export, item);
+            written.accept(item);
         }
     }
 
@@ -145,14 +136,6 @@ public class WritingCodeExport implements JobHandler {
         int done = item - export.first() + 1;
         if (done % ITEMS_PER_LOOK == 0) {
             run.progress(done, export.count());
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

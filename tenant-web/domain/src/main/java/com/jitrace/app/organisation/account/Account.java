@@ -132,6 +132,13 @@ public class Account {
         version++;
     }
 
+    /** Disables it for good, and frees its sign-in name for the person's next employer. */
+    void close(long at) {
+        disable(at);
+        login = "#" + id;
+        passwordHash = "";
+    }
+
     void enable() {
         disabledAt = 0;
         version++;

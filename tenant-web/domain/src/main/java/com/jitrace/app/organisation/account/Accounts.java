@@ -102,8 +102,8 @@ public class Accounts {
         // the database takes more spellings as equal, and each of them would have tries of its own
         Optional<Account> found = databases
                 .control(session -> byLogin(session, login))
-                .filter(account ->
-                        !account.federated() && triesName(account.login()).equals(name));
+                .filter(account -> !account.passwordHash().isEmpty()
+                        && triesName(account.login()).equals(name));
         String hash = found.map(Account::passwordHash).orElse(hashOfNobody);
         Optional<SignedIn> who = Passwords.fits(password, hash) ? found.flatMap(this::unchanged) : Optional.empty();
         if (who.isEmpty()) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -215,6 +216,7 @@ public class Invitations {
         return session.createQuery("from Invitation i where i.tokenHash = :hash", Invitation.class)
                 .setParameter("hash", Secrets.sha256(token))
                 .uniqueResultOptional()
-                .filter(found -> found.openAt(clock.millis()));
+                .filter(found ->
+                        found.openAt(clock.millis()) && !Organisations.hasEnded(session, found.organisation()));
     }
 }

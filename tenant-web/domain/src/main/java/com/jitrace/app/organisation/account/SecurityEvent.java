@@ -41,6 +41,9 @@ public class SecurityEvent {
         KEY_ROTATED,
         KEY_REVOKED,
         EXPORT,
+        END_ANNOUNCED,
+        END_WITHDRAWN,
+        ENDED,
         GATE_OPENED,
         GATE_CLOSED
     }

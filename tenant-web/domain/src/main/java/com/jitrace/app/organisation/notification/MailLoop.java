@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.WrongTries;
 import com.jitrace.app.organisation.mail.SendingMail;
@@ -10,7 +11,7 @@ import java.time.Duration;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Sends mail, logs refused sign-ins, and forgets old letters and wrong tries, on one thread until it is interrupted. */
+/** Sends mail, logs refused sign-ins, closes organisations that end, and forgets old letters and wrong tries, on one thread until it is interrupted. */
 @ApplicationScoped
 public class MailLoop implements Runnable {
     private static final Logger LOG = Logger.getLogger(MailLoop.class.getName());
@@ -23,6 +24,9 @@ public class MailLoop implements Runnable {
     private final SendingMail sending;
     private final WrongTries tries;
     private final SecurityLog log;
+
+    @Inject
+    private ClosingOrganisations closing;
 
     @Inject
     MailLoop(
@@ -48,6 +52,7 @@ public class MailLoop implements Runnable {
             }
             if (round % NOTIFICATIONS_EACH_ROUNDS == 0) {
                 attempt(() -> organisations.all().forEach(one -> attempt(() -> notifications.round(one.id()))));
+                attempt(closing::round);
             }
             if (round % FORGETTING_EACH_ROUNDS == 0) {
                 attempt(sending::forgetOld);

@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Caller;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** Notifies people of entries in the security log that may mean an intruder: a new administrator, a sign-in from a new net, many exports, changed factors. */
+/** Notifies people of entries in the security log that may mean an intruder: a new administrator, a sign-in from a new net, many exports, changed factors, an announced end. */
 @ApplicationScoped
 class NoticingTheUnusual {
     private static final int HOURLY_EXPORTS = 20;
@@ -44,6 +45,11 @@ class NoticingTheUnusual {
             tellAdministrators(written, "security.exports", entry.who());
         } else if (entry.kind() == SecurityEvent.Kind.PROVIDER_SET) {
             tellAdministrators(written, "security.provider", entry.subject());
+        } else if (entry.kind() == SecurityEvent.Kind.END_ANNOUNCED) {
+            tell(
+                    organisation,
+                    accounts.having(organisation, Set.of(Role.values())),
+                    new NewNotification("security.end", entry.subject(), "/console/home.xhtml"));
         } else if (OF_FACTORS.contains(entry.kind())) {
             tell(
                     organisation,

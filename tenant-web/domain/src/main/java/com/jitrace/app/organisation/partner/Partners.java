@@ -78,7 +78,7 @@ public class Partners {
         OrganisationId brand = from.tenant();
         return organisations
                 .partyById(toParty)
-                .filter(to -> to.tenant().equals(brand))
+                .filter(to -> to.tenant().equals(brand) && !organisations.hasEnded(to.organisation()))
                 .filter(to -> from.organisation().equals(brand)
                         || to.organisation().equals(brand)
                         || databases.of(

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** The organisations of the platform and their parties on the chain. */
@@ -136,7 +137,7 @@ public class Organisations {
         }
     }
 
-    private static Optional<Organisation> named(org.hibernate.Session session, String name) {
+    private static Optional<Organisation> named(Session session, String name) {
         return session.createQuery("from Organisation o where o.name = :name", Organisation.class)
                 .setParameter("name", name)
                 .uniqueResultOptional();
@@ -168,8 +169,7 @@ public class Organisations {
                 .id();
     }
 
-    private static Optional<Party> partyOf(
-            org.hibernate.Session session, OrganisationId organisation, OrganisationId tenant) {
+    private static Optional<Party> partyOf(Session session, OrganisationId organisation, OrganisationId tenant) {
         return session.createQuery(
                         "from Party p where p.organisationId = :organisation and p.tenantId = :tenant", Party.class)
                 .setParameter("organisation", organisation.value())
@@ -204,5 +204,17 @@ public class Organisations {
 
     public Optional<Organisation> named(String name) {
         return databases.control(session -> named(session, name));
+    }
+
+    /** Whether the organisation has left the platform: no one works for it any more. */
+    public boolean hasEnded(OrganisationId id) {
+        return databases.control(session -> hasEnded(session, id));
+    }
+
+    /** The same in the caller's transaction on the control database. */
+    public static boolean hasEnded(Session session, OrganisationId id) {
+        return Sql.of("SELECT COUNT(*) FROM organisation WHERE id = ? AND ended = 1", id.value())
+                        .number(session)
+                > 0;
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -78,6 +79,23 @@ public final class Sql {
                     all.add(reader.read(rows));
                 }
                 return all;
+            }
+        });
+    }
+
+    /** Reads rows that may be large one at a time, and returns what the reader made of the last one. The reader must not use the session. */
+    public <T> Optional<T> stream(Session session, RowReader<T> reader) {
+        return session.doReturningWork(connection -> {
+            try (PreparedStatement statement = connection.prepareStatement(text)) {
+                // Connector/J's sign for rows that it shall not hold
+                statement.setFetchSize(Integer.MIN_VALUE);
+                try (ResultSet rows = bind(statement).executeQuery()) {
+                    Optional<T> last = Optional.empty();
+                    while (rows.next()) {
+                        last = Optional.of(reader.read(rows));
+                    }
+                    return last;
+                }
             }
         });
     }

@@ -13,7 +13,10 @@ import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.RecordFault.Kind;
+import com.jitrace.app.table.ColumnReading;
+import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.table.UnreadableTable;
@@ -56,7 +59,8 @@ public class ImportingRecords {
             int good,
             List<RecordFault> faults,
             List<Integer> lines,
-            List<Sentence> notes)
+            List<Sentence> notes,
+            List<ColumnReading> columns)
             implements Outcome {}
 
     /**
@@ -171,6 +175,23 @@ public class ImportingRecords {
                 .orElseGet(() -> new NotTaken("movements.unknown")));
     }
 
+    /** Corrects a file that is not committed; returns why that is refused. */
+    public Optional<Sentence> correct(String id, Corrections corrections) {
+        OrganisationId own = user.required().organisation();
+        return TableSlots.SLOTS.work(() -> databases.of(own, session -> {
+            PartImport row = session.find(PartImport.class, Sql.ascii(id), LockModeType.PESSIMISTIC_WRITE);
+            if (row == null || row.isCommitted()) {
+                return Optional.of(Sentence.of("movements.unknown"));
+            }
+            try {
+                row.corrected(RecordFile.of(corrections.of(row.file().table())));
+                return Optional.empty();
+            } catch (UnreadableTable e) {
+                return Optional.of(e.why());
+            }
+        }));
+    }
+
     /** Starts the job for the file. One fault prevents it, unless rows with faults are to be left out. */
     public Outcome commit(String id, Wish wish) {
         SignedIn who = user.required();
@@ -232,7 +253,8 @@ public class ImportingRecords {
                 result.good().size(),
                 result.faults(),
                 table.lines(),
-                table.notes());
+                table.notes(),
+                ColumnReading.of(table, header -> header));
     }
 
     /** The check, with an additional fault for every row whose part has a record already. */

@@ -1,8 +1,10 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.chain.merkle.Hash;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,12 @@ public class PartImport {
 
     RecordFile file() {
         return RecordFile.parse(content);
+    }
+
+    /** A corrected table is another file, so its rows can follow those of the uploaded one. */
+    void corrected(RecordFile file) {
+        content = file.text();
+        fileHash = Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex();
     }
 
     /** Marks the file as committed; its key prevents a second commit of the same file for the same part number. */

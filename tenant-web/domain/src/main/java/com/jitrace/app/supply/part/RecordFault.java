@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.goods.code.LabelText;
 import java.util.Optional;
 
 /**
@@ -58,6 +59,8 @@ public record RecordFault(int row, String subject, String value, Kind kind, Stri
 
     /** Key of its text. */
     public String textKey() {
-        return "part.fault." + kind.name();
+        return kind == Kind.CODE_MISTYPED && LabelText.suggestsOtherKeyboard(value)
+                ? "part.keyboard"
+                : "part.fault." + kind.name();
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
@@ -9,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A table of records. Its columns are {@code code}, {@code serial}, {@code certificate}, and one for each characteristic by its name; the unit
@@ -43,7 +44,23 @@ record RecordFile(Table table) {
 
     static RecordFile read(byte[] bytes) throws UnreadableTable {
         Table table = KIND.read(bytes);
-        List<String> names = names(table.header());
+        Table named = new Table(
+                names(table.header()),
+                table.rows(),
+                table.lines(),
+                table.notes(column -> !table.header().get(column).isEmpty()));
+        if (named.header().contains("code") || table.rows().isEmpty()) {
+            return of(named);
+        }
+        int[] withCode = IntStream.range(0, table.header().size())
+                .filter(column -> KIND.isKey().test(Table.cell(table.rows().getFirst(), column)))
+                .toArray();
+        return of(withCode.length == 1 ? new Corrections(Map.of(withCode[0], "code"), List.of()).of(named) : named);
+    }
+
+    /** A table whose headers are in our words. */
+    static RecordFile of(Table table) throws UnreadableTable {
+        List<String> names = table.header();
         if (!names.contains("code")) {
             throw new UnreadableTable("import.column-missing", "code");
         } else if (table.rows().isEmpty()) {
@@ -60,9 +77,8 @@ record RecordFile(Table table) {
                 }
             }
         }
-        IntPredicate named = column -> !names.get(column).isEmpty();
-        table.refuseErrors(named);
-        return new RecordFile(new Table(names, table.rows(), table.lines(), table.notes(named)));
+        table.refuseErrors(column -> !names.get(column).isEmpty());
+        return new RecordFile(table);
     }
 
     /** Other words count only in a file without "code", since they may be the names of characteristics. */

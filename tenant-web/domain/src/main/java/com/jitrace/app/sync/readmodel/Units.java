@@ -1,8 +1,11 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Queries about packed units, in the caller's transaction. */
@@ -65,5 +68,15 @@ public record Units(Session session) {
                         RecallFlag.class)
                 .setParameterList("units", around)
                 .list();
+    }
+
+    /** The regions of a unit's steps by log index, from the steps of the items in it. */
+    public Map<Long, String> regions(String id) {
+        return Sql.of(
+                        "SELECT e.leaf_index, MAX(e.region) FROM rm_unit_event u JOIN rm_event e ON e.leaf_index = u.leaf_index WHERE u.unit = ? AND e.region <> '' GROUP BY e.leaf_index",
+                        id)
+                .list(session, row -> Map.entry(row.getLong(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

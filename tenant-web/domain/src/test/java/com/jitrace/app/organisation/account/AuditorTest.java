@@ -64,6 +64,7 @@ class AuditorTest {
                         "unit",
                         "discrepancies",
                         "readBack",
+                        "readEnd",
                         "readForward",
                         "readReach",
                         "readWay",

@@ -41,9 +41,9 @@ public class BatchesResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Response all(@QueryParam("offset") @Nullable String offset) {
-        Slice slice = Slice.of("batches", offset, OrderingCodes.ROWS_MAX);
-        List<CodeBatch> some = ordering.all(slice.offset());
+    public Response all(@QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
+        Slice slice = Slice.of("batches", offset, limit, OrderingCodes.ROWS_MAX);
+        List<CodeBatch> some = slice.read(ordering::all);
         JsonArrayBuilder rows = JsonFactory.array();
         some.forEach(one -> rows.add(json(one)));
         return slice.answer(rows.build(), some.size());

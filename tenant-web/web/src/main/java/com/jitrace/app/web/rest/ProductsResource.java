@@ -51,9 +51,9 @@ public class ProductsResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Response all(@QueryParam("offset") @Nullable String offset) {
-        Slice slice = Slice.of("products", offset, Catalogue.ROWS_MAX);
-        List<Product> some = catalogue.from(user.required().organisation(), slice.offset());
+    public Response all(@QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
+        Slice slice = Slice.of("products", offset, limit, Catalogue.ROWS_MAX);
+        List<Product> some = slice.read(first -> catalogue.from(user.required().organisation(), first));
         JsonArrayBuilder rows = JsonFactory.array();
         some.forEach(one -> rows.add(json(one)));
         return slice.answer(rows.build(), some.size());

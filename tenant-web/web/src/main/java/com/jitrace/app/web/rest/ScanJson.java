@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.Measured;
@@ -105,6 +106,11 @@ final class ScanJson {
             return of(decided.scan())
                     .add("deviations", deviations)
                     .add("toMeasure", decided.toMeasure())
+                    .add(
+                            "keyboard",
+                            decided.scan().reasons().contains(Reason.MISTYPED)
+                                    && LabelText.suggestsOtherKeyboard(
+                                            decided.scan().seen()))
                     .add("again", decided.again());
         }
         if (answer instanceof ScanningParts.MeasurementsAsked asked) {

@@ -2,23 +2,44 @@ package com.jitrace.app.web.rest;
 
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Lists that are longer than one answer: {@code ?offset=} asks for later rows, and a full answer has a {@code Link} to them (RFC 8288). */
-record Slice(String path, int offset, int rowsMax) {
-    static Slice of(String path, @Nullable String offset, int rowsMax) {
-        if (offset != null && !offset.matches("[0-9]{1,9}")) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"offset\" must be a whole number from 0 to 999999999.");
+/**
+ * Lists that are longer than one answer: {@code ?offset=} asks for later rows, {@code ?limit=} for fewer, and a full answer has a {@code Link} to the
+ * next ones (RFC 8288).
+ */
+record Slice(int offset, int rowsMax, String next) {
+    static Slice of(String path, @Nullable String offset, @Nullable String limit, int rowsMax) {
+        int first = offset == null ? 0 : number("offset", offset, 0);
+        int rows = rows(limit, rowsMax);
+        return new Slice(
+                first,
+                rows,
+                "/api/v1/" + path + "?offset=" + (first + rows) + (rows < rowsMax ? "&limit=" + rows : ""));
+    }
+
+    static int rows(@Nullable String limit, int rowsMax) {
+        return limit == null ? rowsMax : Math.min(rowsMax, number("limit", limit, 1));
+    }
+
+    private static int number(String name, String digits, int least) {
+        if (!digits.matches("[0-9]{1,9}") || Integer.parseInt(digits) < least) {
+            throw Requests.refuse(
+                    "FIELD_FORM",
+                    "The parameter \"" + name + "\" must be a whole number from " + least + " to 999999999.");
         }
-        return new Slice(path, offset == null ? 0 : Integer.parseInt(offset), rowsMax);
+        return Integer.parseInt(digits);
+    }
+
+    /** @param from gives the rows from an offset on */
+    <T> List<T> read(IntFunction<List<T>> from) {
+        return from.apply(offset).stream().limit(rowsMax).toList();
     }
 
     Response answer(JsonValue body, int rows) {
         Response.ResponseBuilder answer = Response.ok(body);
-        return (rows < rowsMax
-                        ? answer
-                        : answer.header(
-                                "Link", "</api/v1/" + path + "?offset=" + (offset + rowsMax) + ">; rel=\"next\""))
-                .build();
+        return (rows < rowsMax ? answer : answer.header("Link", "<" + next + ">; rel=\"next\"")).build();
     }
 }

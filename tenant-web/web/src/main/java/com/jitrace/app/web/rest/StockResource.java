@@ -36,17 +36,17 @@ public class StockResource {
     @GET
     @Path("stock")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public Response stock(@QueryParam("offset") @Nullable String offset) {
-        Slice slice = Slice.of("stock", offset, GoodsAtHand.ROWS_MAX);
+    public Response stock(@QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
+        Slice slice = Slice.of("stock", offset, limit, GoodsAtHand.ROWS_MAX);
         JsonArrayBuilder underWay = JsonFactory.array();
-        goods.underWay(slice.offset())
+        slice.read(goods::underWay)
                 .forEach(sent -> underWay.add(lot(sent.lot())
                         .add("to", sent.to())
                         .add("since", sent.since())
                         .add("late", sent.late())));
         JsonObject lists = JsonFactory.object()
-                .add("stock", lots(goods.stock(slice.offset())))
-                .add("incoming", lots(goods.incoming(slice.offset())))
+                .add("stock", lots(slice.read(goods::stock)))
+                .add("incoming", lots(slice.read(goods::incoming)))
                 .add("underWay", underWay)
                 .build();
         return slice.answer(
@@ -68,6 +68,7 @@ public class StockResource {
                         .add("act", step.act())
                         .add("by", step.author())
                         .add("to", step.toParty())
+                        .add("region", view.region(step))
                         .add("time", step.blockTime())
                         .add("entry", step.leafIndex())));
         return JsonFactory.object()

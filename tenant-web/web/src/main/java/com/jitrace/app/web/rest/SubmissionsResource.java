@@ -21,6 +21,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import org.jspecify.annotations.Nullable;
 
 /** The records that the signed-in organisation sent to the chain, and the state of its read model. */
 @Path("")
@@ -49,9 +51,9 @@ public class SubmissionsResource {
     @GET
     @Path("submissions")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
-    public JsonArray newest() {
+    public JsonArray newest(@QueryParam("limit") @Nullable String limit) {
         JsonArrayBuilder rows = JsonFactory.array();
-        outbox.newest(user.required().organisation(), NEWEST).forEach(row -> rows.add(json(row)));
+        outbox.newest(user.required().organisation(), Slice.rows(limit, NEWEST)).forEach(row -> rows.add(json(row)));
         return rows.build();
     }
 

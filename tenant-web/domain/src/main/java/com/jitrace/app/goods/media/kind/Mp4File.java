@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * Checks an MP4 video (ISO/IEC 14496-12): the boxes must fill the file without a gap, with the file type first and a movie with a video track whose
+ * Checks an MP4 video (ISO/IEC 14496-12), or the QuickTime one of an iPhone, which has the same boxes: the boxes must fill the file without a gap, with the file type first and a movie with a video track whose
  * chunks are all in the file; a recorded place is refused.
  */
 final class Mp4File {
     private static final Set<String> BRANDS = Set.of(
             "isom", "iso2", "iso3", "iso4", "iso5", "iso6", "iso7", "iso8", "iso9", "mp41", "mp42", "avc1", "M4V ",
-            "MSNV", "dash");
+            "MSNV", "dash", "qt  ");
     private static final Set<String> TOP = Set.of(
             "ftyp", "moov", "mdat", "free", "skip", "uuid", "moof", "mfra", "sidx", "ssix", "styp", "pdin", "meta",
             "wide", "emsg", "prft", "udta");

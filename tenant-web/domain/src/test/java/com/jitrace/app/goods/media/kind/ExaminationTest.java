@@ -129,6 +129,12 @@ class ExaminationTest {
     }
 
     @Test
+    void theVideoOfAnIphoneIsTaken() {
+        String mov = new String(SomeFiles.mp4(), StandardCharsets.ISO_8859_1).replaceAll("isom|iso2|avc1|mp41", "qt  ");
+        assertThat(look(SomeFiles.latin(mov))).isEqualTo(new Whole(Kind.MP4));
+    }
+
+    @Test
     void soundAloneIsNoVideo() {
         assertThat(fault(SomeFiles.mp4("soun", new byte[0]))).isEqualTo(Fault.UNKNOWN);
         assertThat(fault(SomeFiles.webm("webm", 2, false))).isEqualTo(Fault.UNKNOWN);

@@ -212,7 +212,7 @@ public class ItemViewPage {
                                 shell.say("act." + event.act()),
                                 who(event.author()),
                                 who(event.toParty()),
-                                "",
+                                phrases.region(view.region(event)),
                                 event.blockTime(),
                                 ""))
                         .toList()))

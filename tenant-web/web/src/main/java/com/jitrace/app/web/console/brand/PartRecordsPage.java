@@ -2,7 +2,6 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.supply.part.Characteristic;
-import com.jitrace.app.supply.part.ImportingRecords;
 import com.jitrace.app.supply.part.Measured;
 import com.jitrace.app.supply.part.PartFiles;
 import com.jitrace.app.supply.part.RecordFault;
@@ -23,16 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a supplier register one part with its measured values, or a file of them. The part number and the import's id are in the address. */
+/** Lets a supplier register one part with its measured values. The part number is in the address. */
 @Named
 @RequestScoped
 public class PartRecordsPage {
-    private static final int FILE_BYTES_MAX = 4 * 1024 * 1024;
-    private static final int SHOWN_MAX = 100;
 
     private final Supplying supplying;
     private final RegisteringParts registering;
-    private final ImportingRecords importing;
     private final MovementOutcome outcome;
     private final Shell shell;
 
@@ -48,26 +44,15 @@ public class PartRecordsPage {
     private boolean withDeviations;
     private Map<String, String> values = new HashMap<>();
     private final PlaceForm place = new PlaceForm();
-    private final PlaceForm filePlace = new PlaceForm();
-    private @Nullable Part file;
     private @Nullable Part paper;
-    private String id = "";
-    private boolean leaveOut;
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<PartFilesForm.Row> drawings;
-    private ImportingRecords.@Nullable Outcome state;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    PartRecordsPage(
-            Supplying supplying,
-            RegisteringParts registering,
-            ImportingRecords importing,
-            MovementOutcome outcome,
-            Shell shell) {
+    PartRecordsPage(Supplying supplying, RegisteringParts registering, MovementOutcome outcome, Shell shell) {
         this.supplying = supplying;
         this.registering = registering;
-        this.importing = importing;
         this.outcome = outcome;
         this.shell = shell;
     }
@@ -76,8 +61,6 @@ public class PartRecordsPage {
     void begin() {
         String named = shell.parameter("part");
         offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
-        String imported = shell.parameter("id");
-        id = imported.matches("[0-9a-f]{32}") ? imported : "";
     }
 
     private static String key(Supplying.Offer one) {
@@ -189,96 +172,14 @@ public class PartRecordsPage {
 
     private void tell(RecordFault fault) {
         String where = fault.where();
-        shell.refuse((where.isEmpty() ? "" : where + ": ") + shell.say(fault.textKey(), fault.expected()));
-    }
-
-    public @Nullable String read() {
-        byte[] bytes = new byte[0];
-        if (file != null) {
-            try (InputStream in = file.getInputStream()) {
-                bytes = in.readNBytes(FILE_BYTES_MAX + 1);
-            } catch (IOException e) {
-                return shell.refuse(shell.say("part.no-file"));
-            }
-        }
-        ImportingRecords.Outcome result = importing.read(bytes);
-        return result instanceof ImportingRecords.DryRun run
-                ? "/console/partrecords.xhtml?id=" + run.id() + "&faces-redirect=true"
-                : shell.refuse(((ImportingRecords.NotTaken) result).why().in(shell.text()));
-    }
-
-    public @Nullable String commit() {
-        if (filePlace.unread()) {
-            return outcome.noPlace(filePlace);
-        }
-        ImportingRecords.Outcome result =
-                importing.commit(id, new ImportingRecords.Wish(leaveOut, withDeviations, filePlace.where()));
-        return result instanceof ImportingRecords.NotTaken not
-                ? shell.refuse(shell.say(not.code()))
-                : "/console/partrecords.xhtml?id=" + id + "&faces-redirect=true";
-    }
-
-    private Optional<ImportingRecords.Outcome> state() {
-        if (state == null && !id.isEmpty()) {
-            state = importing.look(id);
-        }
-        return Optional.ofNullable(state);
-    }
-
-    private Optional<ImportingRecords.DryRun> run() {
-        return state().filter(ImportingRecords.DryRun.class::isInstance).map(ImportingRecords.DryRun.class::cast);
-    }
-
-    public boolean isRead() {
-        return run().isPresent();
-    }
-
-    public String summary() {
-        return run().map(one -> shell.say(
-                        "movements.summary",
-                        one.rows(),
-                        one.good(),
-                        one.faults().size()))
-                .orElse("");
-    }
-
-    /** The receipt of a committed file, or "". */
-    public String receipt() {
-        return state().filter(ImportingRecords.Receipt.class::isInstance)
-                .map(ImportingRecords.Receipt.class::cast)
-                .map(one -> shell.say("part.file-receipt", one.done(), one.fileHash()))
-                .orElse("");
-    }
-
-    public List<RecordFault> faults() {
-        return run().map(one -> one.faults().stream().limit(SHOWN_MAX).toList()).orElse(List.of());
-    }
-
-    public String problem(RecordFault fault) {
-        return shell.say(
-                fault.textKey(),
-                fault.kind() == RecordFault.Kind.CODE_TWICE
-                        ? line(Integer.parseInt(fault.expected()))
-                        : fault.expected());
-    }
-
-    /** The number that the person's spreadsheet shows beside a row. */
-    public String line(int row) {
-        return run().orElseThrow().lines().get(row - 1).toString();
-    }
-
-    public List<String> notes() {
-        return run().orElseThrow().notes().stream()
-                .map(note -> note.in(shell.text()))
-                .toList();
+        shell.refuse((where.isEmpty() ? "" : where + ": ")
+                + shell.say(
+                        fault.kind() == RecordFault.Kind.CELLS ? "part.pieces-bad" : fault.textKey(),
+                        fault.expected()));
     }
 
     public PlaceForm getPlace() {
         return place;
-    }
-
-    public PlaceForm getFilePlace() {
-        return filePlace;
     }
 
     public Map<String, String> getValues() {
@@ -345,31 +246,11 @@ public class PartRecordsPage {
         this.withDeviations = withDeviations;
     }
 
-    public @Nullable Part getFile() {
-        return file;
-    }
-
-    public void setFile(@Nullable Part file) {
-        this.file = file;
-    }
-
     public @Nullable Part getPaper() {
         return paper;
     }
 
     public void setPaper(@Nullable Part paper) {
         this.paper = paper;
-    }
-
-    public String getId() {
-        return id;
-    }
-
-    public boolean isLeaveOut() {
-        return leaveOut;
-    }
-
-    public void setLeaveOut(boolean leaveOut) {
-        this.leaveOut = leaveOut;
     }
 }

@@ -1,9 +1,8 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.catalogue.CorrectingCatalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
-import com.jitrace.app.goods.catalogue.Packs;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
-import com.jitrace.app.goods.catalogue.RowProblem;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -11,10 +10,6 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
-import java.util.function.Function;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Imports a catalogue file, and throws drafts away. */
@@ -24,21 +19,17 @@ public class ProductsPage {
     private static final int FILE_BYTES_MAX = 2 << 20;
     private final ProductDrafts drafts;
     private final DescribingProducts describing;
-    private final Packs packs;
+    private final CorrectingCatalogue correcting;
     private final Shell shell;
     private @Nullable Part file;
-    private List<Bad> problems = List.of();
 
     @Inject
-    ProductsPage(ProductDrafts drafts, DescribingProducts describing, Packs packs, Shell shell) {
+    ProductsPage(ProductDrafts drafts, DescribingProducts describing, CorrectingCatalogue correcting, Shell shell) {
         this.drafts = drafts;
         this.describing = describing;
-        this.packs = packs;
+        this.correcting = correcting;
         this.shell = shell;
     }
-
-    /** A faulty row of the file, and what to do. */
-    public record Bad(int row, String column, String value, String advice) {}
 
     public String discard(String gtin) {
         drafts.discard(gtin);
@@ -46,32 +37,21 @@ public class ProductsPage {
     }
 
     public @Nullable String check() {
-        return withFile(describing::dryRun, products -> shell.say("products.file-good"));
-    }
-
-    public @Nullable String take() {
-        return withFile(
-                describing::take,
-                products -> shell.say(products == 0 ? "products.nothing-new" : "products.taken", products));
-    }
-
-    private @Nullable String withFile(Function<byte[], DescribingProducts.Import> step, IntFunction<String> success) {
         byte[] bytes = content();
         if (bytes.length == 0) {
             return shell.refuse(shell.say("products.no-file"));
         }
-        return switch (step.apply(bytes)) {
-            case DescribingProducts.Faulty faulty -> {
-                problems = faulty.problems().stream().map(this::bad).toList();
-                yield shell.refuse(shell.say("products.file-bad", problems.size()));
-            }
-            case DescribingProducts.Described read ->
-                shell.go(
-                        "products",
-                        "table.with-notes",
-                        success.apply(read.products()),
-                        read.notes().stream().map(note -> note.in(shell.text())).collect(Collectors.joining(" ")));
+        return switch (correcting.keep(bytes)) {
+            case CorrectingCatalogue.Kept kept -> CataloguePage.address(kept.id());
+            case CorrectingCatalogue.NotKept not -> shell.refuse(not.why().in(shell.text()));
         };
+    }
+
+    /** A file with faults goes on to the page where they are corrected. */
+    public @Nullable String take() {
+        return describing.take(content()) instanceof DescribingProducts.Described read
+                ? CataloguePage.done(shell, read)
+                : check();
     }
 
     private byte[] content() {
@@ -83,21 +63,6 @@ public class ProductsPage {
         } catch (IOException unreadable) {
             return new byte[0];
         }
-    }
-
-    private Bad bad(RowProblem problem) {
-        return new Bad(problem.row(), problem.column(), problem.value(), advice(problem));
-    }
-
-    private String advice(RowProblem problem) {
-        if (shell.text().has(problem.code())) {
-            return shell.say(problem.code(), problem.arguments().toArray());
-        }
-        return packs.advice(problem, shell.locale()).orElseGet(() -> shell.say("import.unknown-column"));
-    }
-
-    public List<Bad> problems() {
-        return problems;
     }
 
     public @Nullable Part getFile() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.trace.ImpactSummary;
 import com.jitrace.app.supply.trace.Node;
 import com.jitrace.app.supply.trace.ReadingWarnings;
@@ -91,6 +92,10 @@ public class TracePage {
 
     public boolean isAsked() {
         return !of().isEmpty();
+    }
+
+    public boolean isOfOtherKeyboard() {
+        return LabelText.suggestsOtherKeyboard(of());
     }
 
     public boolean isFound() {

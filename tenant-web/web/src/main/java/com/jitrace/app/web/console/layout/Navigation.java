@@ -22,6 +22,8 @@ public class Navigation {
     private static final Map<String, String> BELOW = Map.of(
             "product",
             "products",
+            "catalogue",
+            "products",
             "item",
             "goods",
             "import",
@@ -33,7 +35,9 @@ public class Navigation {
             "mail",
             "account",
             "factors",
-            "account");
+            "account",
+            "leaving",
+            "team");
 
     /** @param pages all that it leads to, separated by blanks */
     public record MenuLink(String page, String label, String icon, String pages, boolean current) {}

@@ -103,7 +103,9 @@ public class OrganisationsPage {
         Licences.Sum sum = licences.of(organisation);
         return new Row(
                 organisation.id().value(),
-                organisation.name(),
+                organisations.hasEnded(organisation.id())
+                        ? shell.say("leaving.has-left", organisation.name())
+                        : organisation.name(),
                 organisation.kind().name(),
                 organisation.domain(),
                 shell.minute(organisation.createdAt()),

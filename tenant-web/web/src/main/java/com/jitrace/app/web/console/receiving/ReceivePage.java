@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public class ReceivePage {
     private static final int ROWS = 30;
     private static final List<String> WORDS = List.of(
+            "keyboard",
             "live.network",
             "live.offline",
             "live.age",

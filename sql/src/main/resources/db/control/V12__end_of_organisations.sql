@@ -1,0 +1,4 @@
+-- ends_at: the announced end, or 0; ended: whether its accounts were closed
+ALTER TABLE organisation
+  ADD COLUMN ends_at BIGINT NOT NULL DEFAULT 0,
+  ADD COLUMN ended INT NOT NULL DEFAULT 0;

@@ -1,0 +1,90 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Caller;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+
+/** Lets an administrator announce the end of the organisation. All its people are told, and any administrator can withdraw it until then. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+public class EndingOrganisation {
+    static final Duration NOTICE = Duration.ofDays(30);
+
+    private final Databases databases;
+    private final Team team;
+    private final SecurityLog log;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    EndingOrganisation(Databases databases, Team team, SecurityLog log, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.team = team;
+        this.log = log;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** The announced end in milliseconds since 1970, UTC, or 0. */
+    @Allowed({
+        Role.OPERATOR,
+        Role.BRAND_ADMIN,
+        Role.BRAND_USER,
+        Role.DISTRIBUTOR,
+        Role.SUPPLIER,
+        Role.CLERK,
+        Role.AUDITOR
+    })
+    public long readEnd() {
+        return databases.control(Sql.of(
+                "SELECT ends_at FROM organisation WHERE id = ?", user.required().organisationId())::number);
+    }
+
+    /** False when the typed name is not the organisation's. */
+    public boolean announce(String typedName) {
+        SignedIn admin = team.leader();
+        Caller.requireRecentFactor();
+        if (!typedName.strip().equalsIgnoreCase(admin.organisationName())) {
+            return false;
+        }
+        if (readEnd() == 0) {
+            Instant end = clock.instant().plus(NOTICE);
+            store(admin, end.toEpochMilli());
+            log.record(
+                    admin,
+                    SecurityEvent.Kind.END_ANNOUNCED,
+                    LocalDate.ofInstant(end, ZoneOffset.UTC).toString());
+        }
+        return true;
+    }
+
+    public void withdraw() {
+        SignedIn admin = team.leader();
+        if (readEnd() > 0) {
+            store(admin, 0);
+            log.record(admin, SecurityEvent.Kind.END_WITHDRAWN, "");
+        }
+    }
+
+    private void store(SignedIn admin, long end) {
+        databases.control(session -> {
+            Sql.of("UPDATE organisation SET ends_at = ? WHERE id = ? AND ended = 0", end, admin.organisationId())
+                    .execute(session);
+            return true;
+        });
+    }
+}

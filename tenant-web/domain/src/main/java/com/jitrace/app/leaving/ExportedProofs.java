@@ -1,0 +1,87 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.EntryProof;
+import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.merkle.Hash;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes, with their proofs, the entries that an organisation signed and those that it was told of. */
+record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId organisation, ExportZip zip) {
+    private static final int PAGE_ROWS_MAX = 1_000;
+    private static final int WAITS_MAX = 120;
+    private static final long WAIT_MILLIS = 250;
+
+    private record Batch(long row, String id, int entries) {}
+
+    void write() throws IOException, InterruptedException {
+        zip.file("proofs/signed.jsonl");
+        for (List<Batch> page = signed(0);
+                !page.isEmpty();
+                page = signed(page.getLast().row())) {
+            for (Batch batch : page) {
+                if (!(chain.outcome(batch.id()) instanceof Outcome.Final place)) {
+                    throw new IllegalStateException("this node's chain lacks the final batch " + batch.id());
+                }
+                // the batch's own leaf has the signature
+                for (int i = 0; i <= batch.entries(); i++) {
+                    prove(place.firstIndex() + i);
+                }
+            }
+        }
+        zip.file("proofs/told.jsonl");
+        for (List<Long> page = told(0); !page.isEmpty(); page = told(page.getLast())) {
+            for (long index : page) {
+                prove(index);
+            }
+        }
+        zip.file("proofs/genesis.json").write(chain.genesis().canonical());
+        // last, so that it reaches the validators of each checkpoint above
+        zip.file("proofs/succession.json").write(chain.succession().canonical());
+    }
+
+    private List<Batch> signed(long after) {
+        return databases.of(
+                organisation,
+                session -> Sql.of(
+                                "SELECT id, batch_id, JSON_LENGTH(statements, '$.s') FROM outbox WHERE state = 'FINAL' AND id > ? ORDER BY id LIMIT ?",
+                                after,
+                                PAGE_ROWS_MAX)
+                        .list(session, row -> new Batch(row.getLong(1), row.getString(2), row.getInt(3))));
+    }
+
+    private List<Long> told(long after) {
+        return databases.of(
+                organisation,
+                session -> Sql.of(
+                                "SELECT DISTINCT leaf_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
+                                after,
+                                PAGE_ROWS_MAX)
+                        .list(session, row -> row.getLong(1)));
+    }
+
+    /** The newest entries wait for the next checkpoint. */
+    private void prove(long index) throws InterruptedException {
+        for (int waits = 0; waits < WAITS_MAX; waits++) {
+            zip.alive();
+            Optional<EntryProof> proof = chain.proof(index);
+            if (proof.isPresent()) {
+                zip.line(CanonicalJson.EMPTY
+                        .with("checkpoint", proof.get().checkpoint())
+                        .with("inclusion", Hash.joined(proof.get().path()))
+                        .with("index", index)
+                        .with("leaf", new String(proof.get().leaf(), StandardCharsets.UTF_8)));
+                return;
+            }
+            Thread.sleep(WAIT_MILLIS);
+        }
+        throw new IllegalStateException("no published checkpoint covers the final entry " + index);
+    }
+}

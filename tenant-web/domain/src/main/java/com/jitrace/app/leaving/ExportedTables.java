@@ -1,0 +1,103 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Writes an organisation's tables as JSON Lines, each in many short transactions. */
+record ExportedTables(Databases databases, OrganisationId organisation, ExportZip zip) {
+    /** A table is exported only when it is named here, so that a new one with secrets is not given out unseen. */
+    static final List<String> NAMES = List.of("""
+            approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
+            delivery_report discrepancy document item_check media_file movement_import opening outbox part_allotment
+            part_draw part_hold part_import part_number part_order part_record part_seal part_specification partner
+            partner_addressee problem_report product product_draft product_version production_lot quality_claim
+            quality_notice quality_notice_item quality_notice_step quality_notice_telling recall_answer receiving_gate
+            receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event
+            sscc_serial unit_label""".split("\\s"));
+
+    private static final Set<String> COLUMNS_LEFT_OUT =
+            Set.of("wrapped_key", "token_hash", "signed_batch", "commit_key");
+    private static final int PAGE_ROWS_MAX = 1_000;
+
+    void write(String table) throws IOException {
+        zip.file("tables/" + table + ".jsonl");
+        List<String> key = databases.of(
+                organisation,
+                session -> Sql.of("SHOW KEYS FROM " + table + " WHERE Key_name = 'PRIMARY'")
+                        .list(session, row -> row.getString("Column_name")));
+        Optional<Sql> rest = Optional.of(Sql.of("TRUE"));
+        while (rest.isPresent()) {
+            // the read model follows the packings of strangers too; their runs have no status
+            Sql page = Sql.of(
+                    "SELECT * FROM " + table + " WHERE ? ORDER BY " + String.join(", ", key) + " LIMIT ?",
+                    rest.get().andIf(table.equals("rm_run"), "status <> ''"),
+                    PAGE_ROWS_MAX);
+            // a plain read loses no race, so it is not repeated
+            rest = databases.of(
+                    organisation,
+                    session -> page.stream(session, row -> {
+                        zip.line(json(row));
+                        return behind(row, key);
+                    }));
+            zip.alive();
+        }
+    }
+
+    /** Writes its few rows of the control database. */
+    void writeAccounts() throws IOException {
+        writeControl(
+                "organisation", "SELECT id, kind, name, domain, prefixes, created_at FROM organisation WHERE id = ?");
+        writeControl("party", "SELECT id, tenant_id, kind FROM party WHERE organisation_id = ?");
+        writeControl(
+                "account",
+                "SELECT id, login, display_name, roles, created_at, disabled_at FROM account WHERE organisation_id = ?");
+    }
+
+    private void writeControl(String table, String query) throws IOException {
+        zip.file("tables/" + table + ".jsonl");
+        databases
+                .control(session -> Sql.of(query, organisation.value()).list(session, ExportedTables::json))
+                .forEach(zip::line);
+    }
+
+    /** Spelled out, because MariaDB uses no index for a comparison of tuples. */
+    private static Sql behind(ResultSet row, List<String> key) throws SQLException {
+        if (key.isEmpty()) {
+            return Sql.of("FALSE");
+        }
+        String column = key.getFirst();
+        Object value = row.getObject(column);
+        return Sql.of(
+                column + " > ? OR " + column + " = ? AND (?)", value, value, behind(row, key.subList(1, key.size())));
+    }
+
+    private static JsonObject json(ResultSet row) throws SQLException {
+        ResultSetMetaData columns = row.getMetaData();
+        JsonObjectBuilder json = JsonFactory.object();
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+            String name = columns.getColumnLabel(i);
+            if (!COLUMNS_LEFT_OUT.contains(name)) {
+                switch (row.getObject(i)) {
+                    case null -> json.addNull(name);
+                    case Number number -> json.add(name, number.longValue());
+                    case Boolean truth -> json.add(name, truth);
+                    case byte[] bytes -> json.add(name, Base64.getEncoder().encodeToString(bytes));
+                    default -> json.add(name, row.getString(i));
+                }
+            }
+        }
+        return json.build();
+    }
+}

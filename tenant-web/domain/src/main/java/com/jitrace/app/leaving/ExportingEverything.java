@@ -1,0 +1,120 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Caller;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.Decidable;
+import com.jitrace.app.organisation.approval.Question;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Exports all that an organisation has. A brand's export holds its codes, so a second administrator decides, as for any list of codes. */
+@ApplicationScoped
+public class ExportingEverything implements Decidable {
+    static final String KIND = "organisation.export";
+
+    public enum Asking {
+        STARTED,
+        NEEDS_APPROVAL,
+        UNDER_WAY
+    }
+
+    private final Databases databases;
+    private final Team team;
+    private final TwoPersons twoPersons;
+    private final Jobs jobs;
+    private final SecurityLog log;
+
+    @Inject
+    ExportingEverything(Databases databases, Team team, TwoPersons twoPersons, Jobs jobs, SecurityLog log) {
+        this.databases = databases;
+        this.team = team;
+        this.twoPersons = twoPersons;
+        this.jobs = jobs;
+        this.log = log;
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    public Asking ask() {
+        SignedIn admin = team.leader();
+        Caller.requireRecentFactor();
+        if (isAsked() || newest().filter(job -> !job.isOver()).isPresent()) {
+            return Asking.UNDER_WAY;
+        }
+        return databases.of(admin.organisation(), session -> {
+            if (Sql.of("SELECT COUNT(*) FROM code_batch").number(session) == 0) {
+                start(session, admin, false);
+                return Asking.STARTED;
+            }
+            twoPersons.ask(session, new Question(KIND, admin.organisationName(), CanonicalJson.EMPTY));
+            return Asking.NEEDS_APPROVAL;
+        });
+    }
+
+    /** Whether a request waits for the second administrator. */
+    public boolean isAsked() {
+        return databases.of(
+                        team.leader().organisation(),
+                        Sql.of("SELECT COUNT(*) FROM approval_request WHERE kind = ? AND state = 'WAITING'", KIND)
+                                ::number)
+                > 0;
+    }
+
+    public Optional<Job> newest() {
+        return databases
+                .of(
+                        team.leader().organisation(),
+                        Sql.of("SELECT id FROM job WHERE kind = ? ORDER BY created_at DESC LIMIT 1", KIND)::texts)
+                .stream()
+                .findFirst()
+                .flatMap(jobs::find);
+    }
+
+    /** The file of the newest export, while it is kept. Each download is logged. */
+    public Optional<Jobs.Readable> fetch() {
+        SignedIn admin = team.leader();
+        Caller.requireRecentFactor();
+        Optional<Jobs.Readable> file = newest().flatMap(job -> jobs.secret(KIND, job.id()));
+        file.ifPresent(
+                one -> log.record(admin, SecurityEvent.Kind.EXPORT, one.result().name()));
+        return file;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> deciders() {
+        return Set.of(Role.BRAND_ADMIN);
+    }
+
+    @Override
+    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+        return new Executed("job:" + start(session, decider, true).id());
+    }
+
+    /** @param approved whether two people decided; otherwise codes that are ordered meanwhile stay out */
+    private Job start(Session session, SignedIn who, boolean approved) {
+        return jobs.start(
+                session,
+                new JobRequest(KIND, who.organisationName(), CanonicalJson.EMPTY.with("codes", approved ? 1 : 0), 1));
+    }
+}

@@ -1,0 +1,95 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.goods.code.WritingCodeExport;
+import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.job.SecretResult;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The job that writes an organisation's export (docs/spec/documents.md); nothing of it is held in memory. */
+@ApplicationScoped
+class WritingEverything implements JobHandler {
+    /** Files and proofs, beside a step for each table and each batch of codes. */
+    private static final int FURTHER_STEPS = 2;
+
+    private final Databases databases;
+    private final ChainGateway chain;
+    private final WritingCodeExport codes;
+    private final ProductFiles media;
+
+    @Inject
+    WritingEverything(Databases databases, ChainGateway chain, WritingCodeExport codes, ProductFiles media) {
+        this.databases = databases;
+        this.chain = chain;
+        this.codes = codes;
+        this.media = media;
+    }
+
+    @Override
+    public String kind() {
+        return ExportingEverything.KIND;
+    }
+
+    @Override
+    public JobResult run(JobRun run) throws IOException, InterruptedException {
+        OrganisationId own = run.organisation();
+        List<String> batches = run.parameters().whole("codes") == 1
+                ? databases.of(
+                        own,
+                        Sql.of("SELECT c.ref FROM code_batch c JOIN rm_batch b ON b.ref = c.ref ORDER BY c.ref")::texts)
+                : List.of();
+        SecretResult result = new SecretResult(run);
+        ExportZip zip =
+                new ExportZip(run, result.open(), (long) ExportedTables.NAMES.size() + batches.size() + FURTHER_STEPS);
+        try (zip) {
+            ExportedTables tables = new ExportedTables(databases, own, zip);
+            tables.writeAccounts();
+            for (String table : ExportedTables.NAMES) {
+                tables.write(table);
+                zip.stepDone();
+            }
+            for (String ref : batches) {
+                codes.writeBatch(run, ref, zip.file("codes/" + ref + ".csv"), item -> zip.alive());
+                zip.stepDone();
+            }
+            writeFiles(own, zip);
+            zip.stepDone();
+            new ExportedProofs(databases, chain, own, zip).write();
+        }
+        return new JobResult.Finished(
+                Optional.of(result.written("jitrace-export.zip", "application/zip", zip.files())), "");
+    }
+
+    private void writeFiles(OrganisationId own, ExportZip zip) throws IOException {
+        for (String hash : databases.of(own, Sql.of("SELECT hash FROM picture")::texts)) {
+            for (byte[] picture : databases.of(
+                    own,
+                    session -> Sql.of("SELECT content FROM picture WHERE hash = ?", hash)
+                            .list(session, row -> row.getBytes(1)))) {
+                zip.file("files/" + hash + ".jpg").write(picture);
+            }
+        }
+        for (String hash : databases.of(own, Sql.of("SELECT hash FROM media_file")::texts)) {
+            Optional<MediaFile> file = media.find(own, hash);
+            if (file.isPresent()) {
+                media.content(own, file.get())
+                        .write(
+                                0,
+                                file.get().bytes() - 1,
+                                zip.file("files/" + hash + "."
+                                        + file.get().kind().ending()));
+            }
+        }
+    }
+}
