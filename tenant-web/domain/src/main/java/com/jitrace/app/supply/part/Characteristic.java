@@ -31,6 +31,17 @@ public record Characteristic(String name, String unit, NominalValue target, bool
         return UNIT.matcher(text).matches();
     }
 
+    /** The UCUM code for a unit as drawings write it: µm, °C, mm², Shore A. A text that is a unit already stays. */
+    static String asUcum(String typed) {
+        return typed.replace("°C", "Cel")
+                .replaceAll("°$", "deg")
+                .replaceAll("[µμ]", "u")
+                .replace('²', '2')
+                .replace('³', '3')
+                .replace('·', '.')
+                .replaceAll("^Shore ([A-D])$", "{Shore$1}");
+    }
+
     CanonicalJson json() {
         CanonicalJson json = CanonicalJson.EMPTY
                 .with("confidential", confidential ? 1 : 0)

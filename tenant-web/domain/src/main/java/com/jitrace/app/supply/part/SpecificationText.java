@@ -56,7 +56,8 @@ public final class SpecificationText {
             }
             NominalValue number =
                     new NominalValue.Number(decimal(fields.get(1)), limit(fields.get(2)), limit(fields.get(3)));
-            return Optional.of(new Characteristic(fields.get(0), fields.get(4), number, !optional, confidential));
+            return Optional.of(new Characteristic(
+                    fields.get(0), Characteristic.asUcum(fields.get(4)), number, !optional, confidential));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty(); // the caller gets the line and can show it to the user
         }

@@ -31,7 +31,7 @@ final class TypedValues {
             found = found.filter(one ->
                     one.name().equals(name) || !(typed.containsKey(one.name()) || values.containsKey(one.name())));
             if (found.isPresent()) {
-                values.put(found.get().name(), value(found.get(), cell.text().strip(), unit));
+                values.put(found.get().name(), value(found.get(), cell.text().strip(), Characteristic.asUcum(unit)));
             } else if (!RecordFile.OF_CODE_LISTS.contains(name)) {
                 values.put(name, cell);
             }

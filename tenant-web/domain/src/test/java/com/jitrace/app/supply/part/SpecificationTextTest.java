@@ -30,4 +30,13 @@ class SpecificationTextTest {
     void aLineThatCannotBeReadIsNamed(String line) {
         assertThat(SpecificationText.read("material = steel\n" + line)).isEqualTo(new SpecificationText.Unread(line));
     }
+
+    @Test
+    void unitsAreTakenAsDrawingsWriteThem() {
+        SpecificationText.Read read =
+                (SpecificationText.Read) SpecificationText.read("a;1;;;Shore A\nb;1;;;µm\nc;1;;;°C\nd;1;;;N/mm²");
+        assertThat(read.characteristics())
+                .extracting(Characteristic::unit)
+                .containsExactly("{ShoreA}", "um", "Cel", "N/mm2");
+    }
 }
