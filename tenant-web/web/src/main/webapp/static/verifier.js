@@ -321,7 +321,7 @@ export async function verify(answer, ask) {
     };
     for (const step of answer.journey.filter(s => s.city)) await place(step.entry, there => there.city === step.city);
     // without a shop's sale the buyer's place stands right before the claim
-    const claim = own.find(e => e.t === 'claim'), sold = own.filter(e => value.r ? e.t === 'sell' : e.at + 1 === claim?.at).pop();
+    const claims = own.filter(e => e.t === 'claim').map(e => e.at), sold = own.filter(e => value.r ? e.t === 'sell' : claims.includes(e.at + 1)).pop();
     if (answer.sale) await hold('shown', () => answer.sale.region === (value.r || sold.body.place.region));
     const last = own.filter(e => e.body.item).pop();
     if (last?.t === 'recover-notice') await hold('shown', () => answer.owner.recovery.key === last.body.k);

@@ -26,6 +26,7 @@ export async function claim(screen, code) {
   if (isMine(await kept(code))) return yours(screen, view);
   if (view.notClaimable) throw new Refusal(view.notClaimable);
 
+  const price = view.returnable ? 'claim.price-returnable' : 'claim.price';
   const register = said => withSecret(screen, async secret => {
     const key = await list(secret, view), sig = await key.sign('claim', {...moment(view), k: key.k});
     const accepted = await about(code, 'claims', {...said, k: key.k, sig});
@@ -36,9 +37,9 @@ export async function claim(screen, code) {
   async function go(typed) {
     const inner = hiddenOrRefuse(typed), today = new Date(view.now).toLocaleDateString('sv');
     await about(code, 'claims/checks', {inner});
-    screen.show(view.sold ? card('', product(view), text('claim.price'), button('next', () => register({inner})))
+    screen.show(view.sold ? card('', product(view), text(price), button('next', () => register({inner})))
       : card('claim.where', await placeForm(({region, city}, data) => register({inner, region, city, day: data.get('day')}),
-        [field('day', {type: 'date', value: today, min: view.firstDay, max: today}), aside('claim.public'), aside('claim.price')])));
+        [field('day', {type: 'date', value: today, min: view.firstDay, max: today}), aside('claim.public'), aside(price)])));
   }
 
   screen.show(warnings(view), card('claim.scratch', product(view), form('claim.go', data => go(data.get('inner')), codeField('inner'))),

@@ -68,11 +68,19 @@ export async function item(screen, code) {
     await amend(code, {links: []});
     screen.show(answer('green', say('erase.done')), link('items', '#items'));
   };
+  const renounce = async () => {
+    const secret = await unlock();
+    // afterwards this key could no longer erase what its owner typed
+    await signed(code, 'erasures', 'erase', '', secret);
+    await flag(code, 'renounce', secret);
+    screen.show(answer('green', say('renounce.done')), link('items', '#items'));
+  };
   screen.show(view.owner.recovery && answer('red', say('veto.ask', view.brand), text('veto.text', day(view.owner.recovery.from)), button('veto', word('veto'))),
     warnings(view), certificate(one),
     view.owner.stolen ? button('found', word('found'))
       : [link('share', '#share/' + code), h('div.two', link('give', '#give/' + code, '.plain'), link('stolen', '#stolen/' + code, '.plain'))],
     card('certificate.take', ['pdf', 'json', 'jwt'].map(form => button('certificate.' + form, () => download(view, form), '.plain'))),
+    view.returnable && !view.owner.stolen && fold('renounce', text('renounce.text'), button('renounce.go', renounce, '.plain')),
     fold('more', link('item.page', `/c/${code}?lang=${language}`, '.plain'), link('report', `/report/c/${code}?lang=${language}`, '.plain'),
       aside('erase.text'), button('erase', erase, '.plain')));
 }

@@ -18,7 +18,9 @@ public record OwnersWord(Kind kind, ItemName item, String sig) implements Owners
         /** All open offers of the owner are void. */
         WITHDRAW,
         /** The owner still has its key and stops an announced recovery. */
-        VETO;
+        VETO,
+        /** The owner gives the item up, so that a shop can take it back. Since rules 2. */
+        RENOUNCE;
 
         public String written() {
             return name().toLowerCase(Locale.ROOT);

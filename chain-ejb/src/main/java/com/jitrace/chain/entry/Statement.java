@@ -68,6 +68,7 @@ public sealed interface Statement permits Governed, Declaration, Event, Recallin
                 word(OwnersWord.Kind.STOLEN),
                 word(OwnersWord.Kind.FOUND),
                 word(OwnersWord.Kind.WITHDRAW),
+                word(OwnersWord.Kind.RENOUNCE),
                 word(OwnersWord.Kind.VETO),
                 Map.entry(RecoveryNotice.TYPE, RecoveryNotice::read),
                 Map.entry(Recovery.TYPE, Recovery::read),

@@ -97,6 +97,11 @@ record Item(CanonicalJson fields) {
         return new Item(fields.with("s", OWNED).with("k", key).with("q", ownerSequence() + 1));
     }
 
+    /** An item that was claimed on its way still has an addressee, which would keep the shop from holding it. */
+    Item withoutOwner() {
+        return new Item(fields.with("s", SOLD).without("k").without("to"));
+    }
+
     /** Cancelled or destroyed. */
     Item ended(String status) {
         return new Item(fields.with("s", status).without("to"));

@@ -64,6 +64,7 @@ final class Owners {
             case STOLEN -> unless(!stolen, Reason.STATE, () -> "the item is declared stolen already");
             case FOUND -> unless(stolen, Reason.STATE, () -> "the item is not declared stolen");
             case VETO -> Recoveries.announced(at, word.item(), item);
+            case RENOUNCE -> unless(!stolen, Reason.STATE, () -> "the item is declared stolen");
             case WITHDRAW -> {}
         }
         byte[] signed = Tag.OWNER.before(OwnersWord.signed(at.chain(), word.kind(), word.item(), item.ownerSequence()));
@@ -73,6 +74,7 @@ final class Owners {
             case STOLEN -> spoken.flagged(STOLEN, true);
             case FOUND -> spoken.flagged(STOLEN, false);
             case VETO, WITHDRAW -> spoken;
+            case RENOUNCE -> spoken.withoutOwner().flagged(CLAIM_BEFORE_SALE, false);
         };
     }
 

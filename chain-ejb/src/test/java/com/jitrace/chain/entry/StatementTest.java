@@ -64,6 +64,7 @@ class StatementTest {
                 new OwnersWord(OwnersWord.Kind.STOLEN, new ItemName("7F3KQ", 1), SIG),
                 new OwnersWord(OwnersWord.Kind.FOUND, new ItemName("7F3KQ", 1), SIG),
                 new OwnersWord(OwnersWord.Kind.WITHDRAW, new ItemName("7F3KQ", 1), SIG),
+                new OwnersWord(OwnersWord.Kind.RENOUNCE, new ItemName("7F3KQ", 1), SIG),
                 new OwnersWord(OwnersWord.Kind.VETO, new ItemName("7F3KQ", 1), SIG),
                 new RecoveryNotice(new ItemName("7F3KQ", 1), PUB, Optional.of(HASH)),
                 new Recovery(new ItemName("7F3KQ", 1), PUB, SIG),

@@ -14,6 +14,7 @@ import com.jitrace.chain.entry.Place;
 import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Recovery;
 import com.jitrace.chain.entry.RecoveryNotice;
+import com.jitrace.chain.entry.Return;
 import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Transfer;
 import com.jitrace.chain.merkle.Hash;
@@ -100,6 +101,19 @@ class RecoveriesTest {
         assertThat(world.refused("shop", transfer)).isEqualTo(Reason.OWNER_SIGNATURE);
         world.allowed("shop", transfer("anna", "bob", 2));
         assertThat(world.refused("shop", word("anna", Kind.WITHDRAW, 3))).isEqualTo(Reason.OWNER_SIGNATURE);
+    }
+
+    @Test
+    void anItemReturnsOnlyAfterItsOwnerGaveItUp() {
+        Return back = new Return(items(3, 3), Details.none());
+        assertThat(world.refused("brand", back)).isEqualTo(Reason.STATE);
+        assertThat(world.refused("brand", word("brand", Kind.RENOUNCE, 1))).isEqualTo(Reason.OWNER_SIGNATURE);
+        world.allowed("shop", word("anna", Kind.STOLEN, 1));
+        assertThat(world.refused("shop", word("anna", Kind.RENOUNCE, 2))).isEqualTo(Reason.STATE);
+        world.allowed("shop", word("anna", Kind.FOUND, 2));
+        world.allowed("shop", word("anna", Kind.RENOUNCE, 3));
+        assertThat(world.refused("shop", transfer("anna", "bob", 4))).isEqualTo(Reason.STATE);
+        world.allowed("brand", back);
     }
 
     @Test

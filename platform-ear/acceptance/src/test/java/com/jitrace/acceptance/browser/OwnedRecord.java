@@ -15,6 +15,10 @@ import java.util.function.UnaryOperator;
 record OwnedRecord(DemoSite site, Browser browser, OrganisationClient brand) {
     /** Page, JSON, proof and a read model that is built anew. */
     void isEverywhere(String code, String state) {
+        isEverywhere(code, state, "ok");
+    }
+
+    void isEverywhere(String code, String state, String proved) {
         String address = "/api/v1/items/00000000000000/" + code;
         JsonObject before = brand.get(address).getAsJsonObject();
         assertThat(before.get("state").getAsString()).isEqualTo(state);
@@ -23,11 +27,11 @@ record OwnedRecord(DemoSite site, Browser browser, OrganisationClient brand) {
                         .body())
                 .contains("data-state=\"" + state + "\"");
         assertThat(ProofPanel.check(browser, site.url() + "/c/" + code, UnaryOperator.identity()))
-                .startsWith("ok");
+                .startsWith(proved);
         brand.post("/api/v1/readmodel/rebuild", "{}");
         JsonObject after = brand.get(address).getAsJsonObject();
         for (String field : List.of("state", "owner", "sale", "journey")) {
-            assertThat(after.get(field)).as(field).isNotNull().isEqualTo(before.get(field));
+            assertThat(after.get(field)).as(field).isEqualTo(before.get(field));
         }
     }
 

@@ -144,7 +144,7 @@ class OwnersIT {
 
     @ParameterizedTest
     @MethodSource("languages")
-    void anOwnerShowsTheItemAndReportsItStolen(String language) throws IOException {
+    void anOwnerShowsTheItemReportsItStolenAndReturnsIt(String language) throws IOException {
         SealedLabel label = LABELS.remove();
         try (Phone owner = new Phone(site, browser, language);
                 Phone reader = new Phone(site, browser, language)) {
@@ -194,6 +194,16 @@ class OwnersIT {
             assertThat(owner.open("/c/" + label.code()).page().getByTestId("yours"))
                     .isVisible();
             owner.look("verdict-yours");
+            owner.open("/m/#item/" + label.code())
+                    .tap("renounce")
+                    .sees("renounce.text")
+                    .tap("renounce.go")
+                    .sees("renounce.done");
+            // the day of the purchase was erased, so the proof leaves it open
+            onRecord.isEverywhere(label.code(), "SOLD", "none");
+            brand.post("/api/v1/returns", "{\"codes\":[\"" + label.code() + "\"]}");
+            brand.settle();
+            onRecord.isEverywhere(label.code(), "OPEN");
         }
     }
 
@@ -210,7 +220,7 @@ class OwnersIT {
             seller.open("/m/#claim/" + other.code())
                     .type("inner", other.hidden())
                     .tap("claim.go")
-                    .sees("claim.price")
+                    .sees("claim.price-returnable")
                     .tap("next", "yours.see", "give");
             String cancelled = seller.sees("give.last-word")
                     .tap("give.make")

@@ -1,5 +1,6 @@
 package com.jitrace.app.testing;
 
+import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.goods.catalogue.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
@@ -186,5 +187,11 @@ class Provided {
     @PreDestroy
     void close() {
         chain.close();
+    }
+
+    @Produces
+    @Singleton
+    static ChainRules chainRules() {
+        return ChainRules.NEWEST;
     }
 }

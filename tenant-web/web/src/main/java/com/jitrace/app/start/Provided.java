@@ -1,5 +1,6 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.goods.catalogue.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
@@ -192,5 +193,11 @@ public class Provided {
             throw new UncheckedIOException("the operators' keys cannot be read: " + folder, e);
         }
         return new OperatorKeys(chain.genesis().chainId(), keys);
+    }
+
+    @Produces
+    @Singleton
+    ChainRules chainRules() {
+        return settings.rules().orElse(settings.demo() ? ChainRules.NEWEST : ChainRules.FIRST);
     }
 }

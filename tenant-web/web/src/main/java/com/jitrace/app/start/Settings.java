@@ -1,5 +1,6 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.mail.SmtpTransport;
 import java.net.InetSocketAddress;
@@ -44,7 +45,8 @@ record Settings(
         Optional<InetSocketAddress> monitoring,
         String mailFrom,
         Optional<MailTransport> mailServer,
-        String identityProviders) {
+        String identityProviders,
+        Optional<ChainRules> rules) {
     static Settings read(UnaryOperator<@Nullable String> property, UnaryOperator<@Nullable String> environment) {
         Source source = new Source(property, environment);
         Path home = Path.of(source.find("JITRACE_HOME").orElse("work")).toAbsolutePath();
@@ -71,7 +73,8 @@ record Settings(
                                 URI.create(server),
                                 source.find("JITRACE_MAIL_USER").orElse(""),
                                 source.find("JITRACE_MAIL_PASSWORD").orElse(""))),
-                source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""));
+                source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""),
+                source.find("JITRACE_CHAIN_RULES").map(ChainRules::read));
     }
 
     /** @param written like 127.0.0.1:9464, or the port alone for this machine */

@@ -32,7 +32,8 @@ public class StatusLists {
     private static final Map<String, Sql> SET_IF = Map.of(
             "revocation",
                     Sql.of(
-                            "EXISTS (SELECT 1" + SAME_ITEM + " AND n.act IN (?) AND n.leaf_index > e.leaf_index)",
+                            "EXISTS (SELECT 1" + SAME_ITEM
+                                    + " AND n.act IN (?, 'renounce') AND n.leaf_index > e.leaf_index)",
                             MAKE_AN_OWNER),
             "suspension",
                     Sql.of("'stolen' = (SELECT n.act" + SAME_ITEM

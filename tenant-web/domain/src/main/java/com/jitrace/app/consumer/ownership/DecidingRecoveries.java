@@ -5,7 +5,9 @@ import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.Owner;
@@ -14,11 +16,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The brand's side of a recovery: it announces the new key on the chain, or declines. */
+/** The brand's side of a recovery: it announces the new key on the chain, or declines. Two operators stand in for a brand that has left. */
 @ApplicationScoped
-@Allowed(Role.BRAND_ADMIN)
+@Allowed({Role.BRAND_ADMIN, Role.OPERATOR})
 public class DecidingRecoveries {
     private static final int ROWS_MAX = 25;
 
@@ -30,6 +33,12 @@ public class DecidingRecoveries {
     private final OwnerRelay relay;
     private final Outbox outbox;
     private final CurrentUser user;
+
+    @Inject
+    private LeftBrands left;
+
+    @Inject
+    private Sponsors sponsors;
 
     @Inject
     DecidingRecoveries(Databases databases, OwnableItems items, OwnerRelay relay, Outbox outbox, CurrentUser user) {
@@ -50,13 +59,25 @@ public class DecidingRecoveries {
     }
 
     public long waiting() {
+        if (user.required().has(Role.OPERATOR)) {
+            return files(Sql.of("decision = 'ASKED' LIMIT ?", ROWS_MAX)).count();
+        }
         return databases.of(
                 user.required().organisation(),
                 Sql.of("SELECT COUNT(*) FROM owner_recovery WHERE decision = 'ASKED'")::number);
     }
 
     private Stream<CaseFile> files(Sql condition) {
-        return databases.of(user.required().organisation(), session -> RecoveryCase.where(session, condition)).stream()
+        SignedIn who = user.required();
+        return who.has(Role.OPERATOR)
+                ? left.withCases().stream()
+                        .flatMap(brand -> files(brand, condition))
+                        .filter(file -> left.made(file.item()))
+                : files(who.organisation(), condition);
+    }
+
+    private Stream<CaseFile> files(OrganisationId brand, Sql condition) {
+        return databases.of(brand, session -> RecoveryCase.where(session, condition)).stream()
                 .flatMap(one -> items.find(one.code()).stream()
                         .map(item -> new CaseFile(one, item, relay.read(item, session -> one.stage(session, item)))));
     }
@@ -79,6 +100,9 @@ public class DecidingRecoveries {
                         .isPresent()) {
             return OwnerRefusal.RECOVERY_RUNNING.answer();
         }
+        if (announce && who.has(Role.OPERATOR) && !isSecond(who, item, undecided)) {
+            return OwnerRefusal.SECOND_OPERATOR.answer();
+        }
         RecoveryCase.Stage decision = announce ? RecoveryCase.Stage.ANNOUNCED : RecoveryCase.Stage.DECLINED;
         RecoveryNotice notice =
                 new RecoveryNotice(item.name(), file.get().request().key(), Optional.empty());
@@ -87,7 +111,7 @@ public class DecidingRecoveries {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
             }
             long outboxId = announce
-                    ? outbox.add(session, who.organisation(), item.brandParty(), "ownership", who, List.of(notice))
+                    ? outbox.add(session, item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice))
                     : 0;
             Sql.of(
                             "UPDATE owner_recovery SET decision = ?, outbox_id = ?, words = '' WHERE ?",
@@ -97,5 +121,21 @@ public class DecidingRecoveries {
                     .execute(session);
             return OwnerAnswer.of(decision);
         });
+    }
+
+    /** Notes the first operator's yes; true for that of another person. */
+    private boolean isSecond(SignedIn operator, OwnableItem item, Sql undecided) {
+        List<String> first = relay.alone(item, session -> {
+            Sql.of(
+                            "UPDATE owner_recovery SET first_operator = ? WHERE first_operator = '' AND ?",
+                            operator.accountId(),
+                            undecided)
+                    .execute(session);
+            return Sql.of("SELECT first_operator FROM owner_recovery WHERE ?", undecided)
+                    .texts(session);
+        });
+        return first.stream()
+                .anyMatch(id -> !id.equals(operator.accountId())
+                        && !sponsors.anotherMustDecide(operator, id, Set.of(Role.OPERATOR)));
     }
 }

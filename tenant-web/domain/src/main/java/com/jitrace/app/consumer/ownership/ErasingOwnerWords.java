@@ -20,9 +20,9 @@ public class ErasingOwnerWords {
     public OwnerAnswer<Owner> erase(OwnableItem item, OwnerRequest request) {
         return item.askedBy("erase", request, OwnerRequest.VALID_MAX)
                 .then(owner -> relay.alone(item, session -> {
-                    Owner.purchase(item.verdict().events())
-                            .flatMap(event -> outbox.opening(session, event.opening()))
-                            .ifPresent(session::remove);
+                    Owner.purchases(item.verdict().events())
+                            .forEach(event ->
+                                    outbox.opening(session, event.opening()).ifPresent(session::remove));
                     ShowingOwnership.endAll(session, item);
                     return OwnerAnswer.of(owner);
                 }));

@@ -6,13 +6,15 @@ import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** Carries an owner's word: lost or stolen, found, all invitations withdrawn, no to a new key. */
+/** Carries an owner's word: lost or stolen, found, all invitations withdrawn, no to a new key, given up. */
 @ApplicationScoped
 public class FlaggingItems {
     private final OwnerRelay relay;
+    private final ChainRules rules;
 
     @Inject
-    FlaggingItems(OwnerRelay relay) {
+    FlaggingItems(OwnerRelay relay, ChainRules rules) {
+        this.rules = rules;
         this.relay = relay;
     }
 
@@ -26,12 +28,13 @@ public class FlaggingItems {
                         : OwnerRefusal.NOTHING_TO_DO.answer());
     }
 
-    private static boolean fits(OwnersWord.Kind kind, Owner owner) {
+    private boolean fits(OwnersWord.Kind kind, Owner owner) {
         return switch (kind) {
             case STOLEN -> !owner.stolen();
             case FOUND -> owner.stolen();
             case VETO -> owner.recovery().isPresent();
             case WITHDRAW -> true;
+            case RENOUNCE -> rules.haveRenounce() && !owner.stolen();
         };
     }
 }

@@ -5,6 +5,7 @@ public enum OwnerRefusal {
     UNKNOWN_CODE,
     NOT_FOR_SALE,
     BRAND_RETIRED,
+    SECOND_OPERATOR,
     HIDDEN_CODE,
     ALREADY_OWNED,
     NO_OWNER,

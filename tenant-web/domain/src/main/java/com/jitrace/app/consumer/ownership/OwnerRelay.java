@@ -23,7 +23,7 @@ public class OwnerRelay {
     static final int ACTS_A_DAY_MAX = 10;
 
     /** Acts that protect the owner are never limited. */
-    private static final Set<String> LIMITED = Set.of("transfer", "found", "withdraw");
+    private static final Set<String> LIMITED = Set.of("transfer", "found", "withdraw", "renounce");
 
     private record LastAct(long sequence, String digest, long outboxId) {}
 

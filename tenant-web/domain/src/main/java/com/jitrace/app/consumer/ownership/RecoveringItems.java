@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
@@ -22,9 +21,11 @@ public class RecoveringItems {
     private final OwnerRelay relay;
     private final ClaimingItems claiming;
     private final RandomGenerator chance;
+    private final LeftBrands left;
 
     @Inject
-    RecoveringItems(OwnerRelay relay, ClaimingItems claiming, RandomGenerator chance) {
+    RecoveringItems(OwnerRelay relay, ClaimingItems claiming, RandomGenerator chance, LeftBrands left) {
+        this.left = left;
         this.relay = relay;
         this.claiming = claiming;
         this.chance = chance;
@@ -36,9 +37,8 @@ public class RecoveringItems {
             return OwnerRefusal.WORDS.answer();
         } else if (!OwnableItem.isKey(key)) {
             return OwnerRefusal.SIGNATURE.answer();
-        } else if (item.verdict().state() == State.RETIRED) {
-            return OwnerRefusal.BRAND_RETIRED.answer();
         }
+        left.noteCase(item);
         return item.owner()
                 .then(owner -> claiming.checkHiddenCode(item, hiddenCode))
                 .then(known -> relay.alone(item, session -> {

@@ -131,15 +131,17 @@ public class ItemFactsReader {
             return Optional.empty();
         }
         List<ItemEvent> events = journey.stream().map(Verdict.Step::event).toList();
-        Optional<Long> purchase = Owner.purchase(events).map(ItemEvent::leafIndex);
-        // a sale before such a claim was taken back
-        boolean byBuyer = events.stream()
-                .anyMatch(event ->
-                        event.act().equals("claim") && !event.prior().status().equals(ItemState.SOLD));
+        List<ItemEvent> purchases = Owner.purchases(events);
+        // sales before the claim of an unsold item were taken back; its own place stands right before it
+        long from = events.stream()
+                .filter(event ->
+                        event.act().equals("claim") && !event.prior().status().equals(ItemState.SOLD))
+                .mapToLong(claim -> claim.leafIndex() - 1)
+                .max()
+                .orElse(0);
         return journey.stream()
-                .filter(step -> byBuyer
-                        ? purchase.equals(Optional.of(step.event().leafIndex()))
-                        : step.event().act().equals("sell"))
+                .filter(step -> step.event().leafIndex() >= from)
+                .filter(step -> step.event().act().equals("sell") || purchases.contains(step.event()))
                 .reduce((first, last) -> last)
                 .map(step -> {
                     String day = content(session, step.event().opening(), "day");

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** The texts of a verdict in one language, for pages and JSON. */
 public record Wording(Verdict verdict, Texts text) {
@@ -194,7 +193,7 @@ public record Wording(Verdict verdict, Texts text) {
     }
 
     private boolean isPurchase(Verdict.Step step) {
-        return Owner.purchase(verdict.events()).equals(Optional.of(step.event()));
+        return Owner.purchases(verdict.events()).contains(step.event());
     }
 
     /** A question's answer as a sentence. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Finds items that a buyer has registered. Their status in the read model is "sold", but no shop can take them back. */
+/** Finds items that a buyer has registered. Their status in the read model is "sold", but no shop can take them back until the owner gives them up. */
 final class OwnedPieces {
     private OwnedPieces() {}
 
@@ -19,7 +19,8 @@ final class OwnedPieces {
 
     private static Stream<Hindrance> among(Session session, BatchItems some) {
         return Sql.of(
-                        "SELECT first_index FROM rm_event WHERE ref = ? AND act = 'claim' AND first_index BETWEEN ? AND ?",
+                        "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce') AND first_index BETWEEN ? AND ?"
+                                + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act = 'renounce')",
                         some.batch(),
                         some.ranges().ranges().getFirst().first(),
                         some.ranges().last())

@@ -1,14 +1,18 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +31,10 @@ public class PresentingBrand {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+
+    /** Each reader's page needs one; other web nodes see a change within this time. */
+    private final Cache<OrganisationId, BrandColour> colours =
+            Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(10)).build();
 
     @Inject
     PresentingBrand(Databases databases, CurrentUser user, Clock clock) {
@@ -58,6 +66,31 @@ public class PresentingBrand {
             return true;
         });
         return List.of();
+    }
+
+    public BrandColour colour(OrganisationId brand) {
+        return colours.get(
+                brand,
+                id -> databases.of(id, Sql.of("SELECT colour FROM brand_colour")::texts).stream()
+                        .findFirst()
+                        .map(BrandColour::new)
+                        .orElse(BrandColour.PLAIN));
+    }
+
+    /** The signed-in brand's. */
+    public BrandColour colour() {
+        return colour(user.required().organisation());
+    }
+
+    @Allowed(Role.BRAND_ADMIN)
+    public void keep(BrandColour colour) {
+        OrganisationId brand = user.required().organisation();
+        databases.of(brand, session -> {
+            Sql.of("REPLACE INTO brand_colour (id, colour) VALUES (1, ?)", colour.hex())
+                    .execute(session);
+            return true;
+        });
+        colours.invalidate(brand);
     }
 
     /** A brand's text in this language, or in another one that the brand has. */

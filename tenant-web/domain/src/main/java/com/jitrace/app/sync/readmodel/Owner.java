@@ -18,7 +18,7 @@ import java.util.Set;
 public record Owner(String key, ItemEvent since, boolean stolen, Optional<NewOwnerKey> recovery) {
     /** The acts that an owner signs. */
     public static final Set<String> ACTS =
-            Set.of("claim", "transfer", "stolen", "found", "withdraw", "veto", "recover");
+            Set.of("claim", "transfer", "stolen", "found", "withdraw", "veto", "recover", "renounce");
 
     /** @param from when it may take the item, milliseconds since 1970, UTC */
     public record NewOwnerKey(String key, long from) {}
@@ -29,7 +29,7 @@ public record Owner(String key, ItemEvent since, boolean stolen, Optional<NewOwn
         for (ItemEvent event : journey) {
             owner = event.act().equals("claim")
                     ? Optional.of(new Owner(event.ownerKey(), event, false, Optional.empty()))
-                    : owner.map(before -> before.after(event));
+                    : owner.filter(before -> !event.act().equals("renounce")).map(before -> before.after(event));
         }
         return owner;
     }
@@ -41,15 +41,15 @@ public record Owner(String key, ItemEvent since, boolean stolen, Optional<NewOwn
                 .count();
     }
 
-    /** The observation with the place that the buyer named; it stands right before the claim of an item whose sale no shop recorded. */
-    public static Optional<ItemEvent> purchase(List<ItemEvent> journey) {
+    /** The observations with the places that buyers named; each stands right before the claim of an item whose sale no shop recorded. */
+    public static List<ItemEvent> purchases(List<ItemEvent> journey) {
         return journey.stream()
                 .filter(claim ->
                         claim.act().equals("claim") && !claim.prior().status().equals(ItemState.SOLD))
                 .flatMap(claim -> journey.stream().filter(event -> event.leafIndex() == claim.leafIndex() - 1))
                 .filter(event ->
                         event.act().equals("observe") && !event.region().isEmpty())
-                .findFirst();
+                .toList();
     }
 
     private Owner after(ItemEvent event) {

@@ -17,6 +17,8 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.merkle.Tag;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -59,6 +61,31 @@ class ClaimingItemsTest {
                         not -> assertThat(not.troubles())
                                 .extracting(Recorded.Trouble::code)
                                 .containsExactly("capture.owned"));
+    }
+
+    @Test
+    void anItemThatItsOwnerGaveUpIsTakenBackSoldAndClaimedAgain() {
+        MovingItems moving = APPLICATION.the(MovingItems.class);
+        BAGS.ship(only(buyer));
+        done(buyer.claim());
+        OwnableItem owned = buyer.item();
+        String sig = buyer.sign(
+                Tag.OWNER.before(OwnersWord.signed(owned.chain(), OwnersWord.Kind.RENOUNCE, owned.name(), 1)));
+        assertThat(new FlaggingItems(APPLICATION.the(OwnerRelay.class), ChainRules.FIRST)
+                        .flag(owned, OwnersWord.Kind.RENOUNCE, sig))
+                .as("released validators never see the new entry")
+                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+
+        done(buyer.say(OwnersWord.Kind.RENOUNCE));
+        assertThat(buyer.item().verdict().owner()).isEmpty();
+        TestChannel.certified(BAGS.asBrand(() -> moving.takeBack(only(buyer), Optional.empty())));
+        TestChannel.certified(BAGS.asBrand(() -> moving.sell(only(buyer), TestChannel.LYON)));
+        TestOwner next = buyer.another();
+        done(next.claim());
+        assertThat(next.owns()).isTrue();
+        assertThat(next.item().verdict().sale().map(Verdict.Sale::region)).contains("FR-ARA");
+        assertThat(BAGS.asBrand(() -> moving.takeBack(only(next), Optional.empty())))
+                .isInstanceOf(Recorded.NotRecorded.class);
     }
 
     private static Selection only(TestOwner person) {

@@ -6,15 +6,23 @@ import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.leaving.EndingOrganisation;
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.OwnersWord;
 import com.jitrace.chain.entry.Recovery;
 import com.jitrace.chain.merkle.Tag;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RecoveringItemsTest {
@@ -80,5 +88,34 @@ class RecoveringItemsTest {
                 .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         assertThat(done(BAGS.asBrand(() -> deciding.decide(id, false)))).isEqualTo(RecoveryCase.Stage.DECLINED);
         assertThat(BAGS.asBrand(() -> deciding.decide(id, true))).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+    }
+
+    @Test
+    void twoOperatorsDecideForABrandThatHasLeftAndForNoOther() {
+        TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Wound Up");
+        String product = brand.product("Heirloom");
+        TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
+        TestChannel.certified(
+                made.asBrand(() -> APPLICATION.the(MovingItems.class).release(made.items(0, 0), Optional.empty())));
+        TestOwner heir = TestOwner.of(made.code(0));
+        done(heir.another().claim());
+        done(recovering.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 18"));
+        String id = made.asBrand(deciding::all).getFirst().request().id();
+        TestOrganisation operators = TestOrganisation.operator(APPLICATION);
+        assertThat(operators.as(Role.OPERATOR, () -> deciding.decide(id, true)))
+                .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
+
+        made.asBrand(() -> APPLICATION.the(EndingOrganisation.class).announce(brand.name()));
+        APPLICATION.clock().move(Duration.ofDays(30));
+        APPLICATION.the(ClosingOrganisations.class).round();
+        for (int time = 0; time < 2; time++) {
+            assertThat(operators.as(Role.OPERATOR, () -> deciding.decide(id, true)))
+                    .isEqualTo(OwnerRefusal.SECOND_OPERATOR.answer());
+        }
+        Accounts accounts = APPLICATION.the(Accounts.class);
+        accounts.open(operators.id(), "second@heirs", "Second", "a password of a test", Set.of(Role.OPERATOR));
+        done(APPLICATION.as(accounts.byLogin("second@heirs").orElseThrow(), () -> deciding.decide(id, true)));
+        assertThat(heir.item().verdict().owner().flatMap(Owner::recovery).map(Owner.NewOwnerKey::key))
+                .contains(heir.key());
     }
 }

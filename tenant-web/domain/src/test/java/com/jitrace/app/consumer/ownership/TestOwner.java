@@ -27,7 +27,7 @@ public record TestOwner(String code, SecretKey secret) {
     private static final AtomicInteger ITEMS = new AtomicInteger();
     private static final AtomicInteger KEYS = new AtomicInteger();
 
-    private static TestOwner of(String code) {
+    static TestOwner of(String code) {
         return new TestOwner(
                 code,
                 SecretKey.ofSeed(

@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.catalogue.BrandColour;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -39,8 +40,15 @@ public final class ItemPage {
     private final ReaderPlaceForm place;
     private final List<IndustryPack> packs;
     private final Optional<PresentingBrand.Shown> words;
+    private final BrandColour band;
 
-    ItemPage(Verdict verdict, PageRequest asked, List<IndustryPack> packs, Optional<PresentingBrand.Shown> words) {
+    ItemPage(
+            Verdict verdict,
+            BrandColour band,
+            PageRequest asked,
+            List<IndustryPack> packs,
+            Optional<PresentingBrand.Shown> words) {
+        this.band = band;
         this.verdict = verdict;
         this.text = Texts.in(asked.language());
         this.wording = new Wording(verdict, text);
@@ -94,6 +102,10 @@ public final class ItemPage {
         return verdict.state().name();
     }
 
+    public BrandColour band() {
+        return band;
+    }
+
     public String colour() {
         return wording.colour();
     }
@@ -115,13 +127,37 @@ public final class ItemPage {
         return wording.notes();
     }
 
-    public List<Line> checks() {
-        return verdict.reasons().stream()
+    private List<Line> lines(List<Verdict.Reason> reasons) {
+        return reasons.stream()
                 .map(reason -> new Line(
                         SIGNS.getOrDefault(reason.answer(), "—"),
                         text.say("mark." + reason.answer()),
                         wording.why(reason)))
                 .toList();
+    }
+
+    /**
+     * One of the two questions that the record answers.
+     *
+     * @param worst the gravest answer among its lines
+     */
+    public record Ask(String question, Verdict.Answer worst, List<Line> lines) {}
+
+    public List<Ask> asks() {
+        return Stream.of(ask("ask.code", true), ask("ask.fit", false))
+                .filter(ask -> !ask.lines().isEmpty())
+                .toList();
+    }
+
+    private Ask ask(String key, boolean aboutTheCode) {
+        List<Verdict.Reason> reasons = verdict.reasons().stream()
+                .filter(reason -> (reason.question() == Verdict.Question.ISSUED) == aboutTheCode)
+                .toList();
+        Verdict.Answer worst = Stream.of(Verdict.Answer.DIFFERS, Verdict.Answer.NOT_CHECKED)
+                .filter(answer -> reasons.stream().anyMatch(reason -> reason.answer() == answer))
+                .findFirst()
+                .orElse(Verdict.Answer.FITS);
+        return new Ask(text.say(key), worst, lines(reasons));
     }
 
     public boolean isKnown() {

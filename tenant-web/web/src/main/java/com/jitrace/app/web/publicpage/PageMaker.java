@@ -1,6 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.goods.catalogue.BrandColour;
 import com.jitrace.app.goods.catalogue.Packs;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,6 +22,7 @@ class PageMaker {
     ItemPage page(Verdict verdict, PageRequest asked) {
         return new ItemPage(
                 verdict,
+                verdict.item().map(item -> presenting.colour(item.brand())).orElse(BrandColour.PLAIN),
                 asked,
                 packs.all(),
                 verdict.item()

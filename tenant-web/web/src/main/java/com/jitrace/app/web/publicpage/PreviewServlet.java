@@ -92,6 +92,7 @@ public class PreviewServlet extends HttpServlet {
         Address address = new Address(product.map(Product::gtin), Samples.CODE);
         ItemPage page = new ItemPage(
                 Samples.of(state.get(), subject, clock.millis()),
+                presenting.colour(),
                 PageRequest.of(address, "", language, name -> null),
                 packs.all(),
                 words(request, who, language));

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.consumer.ownership.ClaimingItems;
 import com.jitrace.app.consumer.ownership.ErasingOwnerWords;
 import com.jitrace.app.consumer.ownership.FlaggingItems;
@@ -45,6 +46,9 @@ public class OwnersResource {
     private FlaggingItems flagging;
 
     @Inject
+    private ChainRules rules;
+
+    @Inject
     private ErasingOwnerWords erasing;
 
     @GET
@@ -53,6 +57,7 @@ public class OwnersResource {
         OwnableItem item = calls.item(address);
         return OwnableItemJson.of(item, OwnerCalls.language(address))
                 .add("code", item.verdict().code())
+                .add("returnable", rules.haveRenounce())
                 .add("waiting", relay.isWaiting(item))
                 .build();
     }
@@ -89,7 +94,8 @@ public class OwnersResource {
         OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values())
                 .filter(one -> one.written().equals(act))
                 .findFirst()
-                .orElseThrow(() -> Requests.refuse("FIELD_FORM", "The act is stolen, found, withdraw or veto."));
+                .orElseThrow(
+                        () -> Requests.refuse("FIELD_FORM", "The act is stolen, found, withdraw, veto or renounce."));
         return OwnerCalls.waiting(flagging.flag(calls.item(address), kind, Requests.text(request, "sig")));
     }
 

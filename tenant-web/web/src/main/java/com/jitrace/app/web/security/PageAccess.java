@@ -52,7 +52,7 @@ public final class PageAccess {
             Map.entry("/console/brand.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/preview", BRAND),
             Map.entry("/console/reports.xhtml", REPORTS),
-            Map.entry("/console/recoveries.xhtml", Set.of(Role.BRAND_ADMIN)),
+            Map.entry("/console/recoveries.xhtml", Set.of(Role.BRAND_ADMIN, Role.OPERATOR)),
             Map.entry("/console/report-photo", REPORTS),
             Map.entry("/console/codes.xhtml", BRAND),
             Map.entry("/console/parts.xhtml", BRAND),

@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
 import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.goods.catalogue.BrandColour;
 import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -108,8 +109,16 @@ class ItemPageTest {
                     new Reason(Question.ISSUED, Answer.FITS, "", ""), new Reason(question, Answer.DIFFERS, detail, ""));
             for (Language language : Language.values()) {
                 ItemPage page = page(verdict(State.OPEN, "Helan Estate", IN_PARIS, reasons), language);
-                assertThat(page.checks()).extracting(ItemPage.Line::words).noneMatch(words -> words.contains("why."));
-                assertThat(page.checks()).extracting(ItemPage.Line::kind).noneMatch(kind -> kind.contains("mark."));
+                assertThat(page.asks().stream()
+                                .flatMap(ask -> ask.lines().stream())
+                                .toList())
+                        .extracting(ItemPage.Line::words)
+                        .noneMatch(words -> words.contains("why."));
+                assertThat(page.asks().stream()
+                                .flatMap(ask -> ask.lines().stream())
+                                .toList())
+                        .extracting(ItemPage.Line::kind)
+                        .noneMatch(kind -> kind.contains("mark."));
             }
         }
     }
@@ -242,7 +251,12 @@ class ItemPageTest {
     }
 
     private static Comparing comparing(Verdict verdict, String step) {
-        return new ItemPage(verdict, asked(Language.ENGLISH, Map.of("compare", step)), List.of(), Optional.empty())
+        return new ItemPage(
+                        verdict,
+                        BrandColour.PLAIN,
+                        asked(Language.ENGLISH, Map.of("compare", step)),
+                        List.of(),
+                        Optional.empty())
                 .comparing();
     }
 
@@ -354,7 +368,12 @@ class ItemPageTest {
         ItemPage inChinese = page(verdict, Language.CHINESE);
         assertThat(inEnglish.headline() + " " + inEnglish.advice()).isEqualTo(english);
         assertThat(inChinese.headline() + inChinese.advice()).isEqualTo(chinese);
-        assertThat(inEnglish.checks().get(0).words()).startsWith("The item was released; the brand ");
+        assertThat(inEnglish.asks().stream()
+                        .flatMap(ask -> ask.lines().stream())
+                        .toList()
+                        .get(0)
+                        .words())
+                .startsWith("The item was released; the brand ");
     }
 
     private static ShownPart part(
@@ -432,7 +451,7 @@ class ItemPageTest {
     }
 
     private static ItemPage page(Verdict verdict, Language language) {
-        return new ItemPage(verdict, asked(language, Map.of()), List.of(), Optional.empty());
+        return new ItemPage(verdict, BrandColour.PLAIN, asked(language, Map.of()), List.of(), Optional.empty());
     }
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {

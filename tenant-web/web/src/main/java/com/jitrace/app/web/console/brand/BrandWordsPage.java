@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.catalogue.BrandColour;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.text.Language;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Edits the brand's text on the pages of its items, in every language, with a preview of every state. */
@@ -34,6 +36,7 @@ public class BrandWordsPage {
     private final PresentingBrand presenting;
     private final Shell shell;
     private @Nullable List<Form> forms;
+    private @Nullable String colour;
 
     @Inject
     BrandWordsPage(PresentingBrand presenting, Shell shell) {
@@ -113,10 +116,23 @@ public class BrandWordsPage {
                 .toList();
     }
 
+    public String getColour() {
+        return colour == null ? presenting.colour().hex() : colour;
+    }
+
+    public void setColour(@Nullable String colour) {
+        this.colour = colour;
+    }
+
     public @Nullable String save() {
+        Optional<BrandColour> chosen = BrandColour.read(getColour());
+        if (chosen.isEmpty()) {
+            return shell.refuse(shell.say("brand-page.colour-bad"));
+        }
         Map<String, BrandText> words = new LinkedHashMap<>();
         getForms().forEach(form -> words.put(form.getTag(), form.text()));
         List<String> faults = presenting.keep(words);
+        chosen.filter(one -> faults.isEmpty()).ifPresent(presenting::keep);
         faults.forEach(fault -> shell.refuse(shell.say(fault, BrandText.CHARACTERS_MAX)));
         return faults.isEmpty() ? shell.go("brand", "brand-page.saved") : null;
     }

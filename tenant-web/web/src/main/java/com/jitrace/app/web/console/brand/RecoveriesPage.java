@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.consumer.ownership.DecidingRecoveries;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
@@ -63,6 +64,9 @@ public class RecoveriesPage implements WorkWaiting {
         return switch (answer) {
             case OwnerAnswer.Granted<RecoveryCase.Stage> granted ->
                 shell.go("recoveries", "recoveries." + granted.value());
+            case OwnerAnswer.Refused<RecoveryCase.Stage> first
+            when first.reason() == OwnerRefusal.SECOND_OPERATOR ->
+                shell.go("recoveries", "m.refused." + first.reason());
             case OwnerAnswer.Refused<RecoveryCase.Stage> refused ->
                 shell.refuse(shell.say("m.refused." + refused.reason()));
         };
@@ -70,7 +74,7 @@ public class RecoveriesPage implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        long waiting = who.has(Role.BRAND_ADMIN) ? deciding.waiting() : 0;
+        long waiting = who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR) ? deciding.waiting() : 0;
         return waiting == 0
                 ? List.of()
                 : List.of(new Todo(shell.say("recoveries.waiting", waiting), "/console/recoveries.xhtml"));

@@ -59,7 +59,7 @@ final class Menu {
                 List.of(
                         TODAY,
                         new Section("applications", "file", "applications", "proposals"),
-                        new Section("organisations", "people", "organisations", "reports"),
+                        new Section("organisations", "people", "organisations", "reports", "recoveries"),
                         new Section("network", "twin", "network", "platform"),
                         new Section("jobs", "work", "jobs"));
             case AUDITOR ->

@@ -1,0 +1,48 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** The brands that no longer decide about lost keys, because they ended or their last licence did. */
+@ApplicationScoped
+class LeftBrands {
+    private final Databases databases;
+    private final Organisations organisations;
+
+    @Inject
+    LeftBrands(Databases databases, Organisations organisations) {
+        this.databases = databases;
+        this.organisations = organisations;
+    }
+
+    boolean made(OwnableItem item) {
+        return item.verdict().state() == State.RETIRED
+                || organisations.hasEnded(item.issued().brand());
+    }
+
+    /** Licences stand in each brand's own database; this note spares the operators' pages a look into all of them. */
+    void noteCase(OwnableItem item) {
+        if (item.verdict().state() == State.RETIRED) {
+            databases.control(session -> {
+                Sql.of(
+                                "UPDATE organisation SET lapsed_cases = 1 WHERE id = ?",
+                                item.issued().brand().value())
+                        .execute(session);
+                return true;
+            });
+        }
+    }
+
+    /** Those that may have cases. */
+    List<OrganisationId> withCases() {
+        return databases.control(session -> Sql.of(
+                        "SELECT id FROM organisation WHERE kind = 'BRAND' AND (ended = 1 OR lapsed_cases = 1)")
+                .list(session, row -> new OrganisationId(row.getString(1))));
+    }
+}
