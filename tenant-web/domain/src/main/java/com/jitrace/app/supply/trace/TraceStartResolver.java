@@ -110,12 +110,17 @@ class TraceStartResolver {
                 .distinct()
                 .count();
         List<Origin.Stretch> items = new ArrayList<>();
-        records.stream()
-                .filter(record -> !model.state(session, record.ref(), record.first())
-                        .status()
-                        .isEmpty())
-                .forEach(record ->
-                        join(items, new Origin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
+        List<Origin.Stretch> numbered = new ArrayList<>();
+        records.forEach(record ->
+                join(numbered, new Origin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
+        // each query would look through the thousands of records of a lot for changes
+        records.forEach(session::detach);
+        for (Origin.Stretch some : numbered) {
+            Run.Span span = some.span();
+            Run.within(model.runs(session, some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
+                    .filter(run -> !run.state().status().isEmpty())
+                    .forEach(run -> join(items, new Origin.Stretch(some.ref(), run.span())));
+        }
         return lots == 1 && !items.isEmpty() ? Optional.of(new Origin(text, "", items)) : Optional.empty();
     }
 

@@ -1,0 +1,23 @@
+package com.jitrace.app.supply.trace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.testing.TestWorks;
+import org.junit.jupiter.api.Test;
+
+class SuppliersLotTest {
+    @Test
+    void aLotHasItsOwnPiecesAndNotTheirNeighboursInTheShipment() {
+        TestWorks works = new TestWorks(10);
+        works.register(0, 2, "L-1", TestWorks.GOOD);
+        works.register(3, 4, "L-2", TestWorks.GOOD);
+        works.register(5, 6, "L-2", TestWorks.GOOD);
+        works.register(7, 9, "L-3", TestWorks.GOOD);
+        works.ship(0, 9);
+        assertThat(works.admin(TracingParts.class, it -> it.find("L-2"))
+                        .orElseThrow()
+                        .items())
+                .containsExactly(new Origin.Stretch(works.ref, new Run.Span(3, 6)));
+    }
+}
