@@ -8,6 +8,6 @@ import java.util.Optional;
  * @param height of the last certified block; 0 before the first
  * @param size of the log after it
  * @param time of that block, milliseconds UTC; 0 before the first
- * @param doubt why this node has halted, if it has
+ * @param haltReason why this node has halted, if it has
  */
 public record Head(long height, long size, long time, Optional<String> haltReason) {}

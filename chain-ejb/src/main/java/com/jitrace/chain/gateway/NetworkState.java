@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param followers nodes that this node hears and that do not sign
  * @param standstill why no block can become final at present, as far as this node can tell
  * @param disk of the data folder; empty if the blocks are not on a disk, or the disk does not answer
- * @param doubt why this node has halted, if it has; without paths of files
+ * @param haltReason why this node has halted, if it has; without paths of files
  * @param evidence the first equivocation of each key that this node found
  */
 public record NetworkState(

@@ -37,7 +37,7 @@ public final class SegmentBlocks implements Blocks {
 
     /**
      * Reads and verifies everything and changes nothing. An unfinished write at the end is only acceptable if nothing was signed about it: it must
-     * be the block after the last signed one, or the certificate of the last signed one. Otherwise {@link #doubt} says what is wrong.
+     * be the block after the last signed one, or the certificate of the last signed one. Otherwise {@link #haltReason} says what is wrong.
      */
     public static SegmentBlocks open(Path folder, String chainId) {
         return open(new FileDisk(), folder, chainId, FrameLog.Growth.STANDARD);

@@ -132,7 +132,7 @@ public class SendingMail {
     private MimeMessage message(QueuedMail mail) throws MessagingException {
         Letter letter = mail.letter(sealing);
         MimeMessage message = new MimeMessage(jakarta.mail.Session.getInstance(new Properties())) {
-            /** The same in each attempt, so that a mailbox can drop a second copy. */
+            // the same in each attempt, so that a mailbox can drop a second copy
             @Override
             protected void updateMessageID() throws MessagingException {
                 setHeader(
