@@ -146,7 +146,7 @@ public class ItemFactsReader {
                 .map(step -> {
                     String day = content(session, step.event().opening(), "day");
                     return new Verdict.Sale(
-                            day.isEmpty() ? day(step.event().blockTime()) : day,
+                            day.isEmpty() ? day(step.event().happenedAt()) : day,
                             step.city(),
                             step.event().region());
                 });

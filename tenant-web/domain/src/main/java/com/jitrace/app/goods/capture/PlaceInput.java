@@ -12,13 +12,16 @@ import java.util.regex.Pattern;
  */
 public record PlaceInput(String region, String city) {
     private static final Pattern REGION = Pattern.compile("[A-Z]{2}-[A-Z0-9]{1,3}");
+    private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
     private static final int CITY_CHARACTERS_MAX = 80;
 
     /** Reads a place; empty when the region is not in the form of ISO 3166-2 or the city is too long. */
     public static Optional<PlaceInput> read(String region, String city) {
         String tidy = region.trim().toUpperCase(java.util.Locale.ROOT);
-        return REGION.matcher(tidy).matches() && city.trim().length() <= CITY_CHARACTERS_MAX
-                ? Optional.of(new PlaceInput(tidy, city.trim()))
+        // a cell can have line breaks and tabs, and the city stands on the item's page for good
+        String line = CONTROLS.matcher(city).replaceAll(" ").trim();
+        return REGION.matcher(tidy).matches() && line.length() <= CITY_CHARACTERS_MAX
+                ? Optional.of(new PlaceInput(tidy, line))
                 : Optional.empty();
     }
 

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** A GS1 Global Trade Item Number with its check digit right, kept as 14 digits (GS1 General Specifications, section 7.9). */
 public record Gtin(String value) {
     private static final Pattern DIGITS = Pattern.compile("[0-9]{8}|[0-9]{12,14}");
+    private static final Pattern THOUSANDS = Pattern.compile("[0-9]{1,3}([.,'’])[0-9]{3}(?:\\1[0-9]{3}){1,3}");
 
     public Gtin {
         if (value.length() != 14 || !DIGITS.matcher(value).matches() || !checkDigitFits(value)) {
@@ -16,7 +17,8 @@ public record Gtin(String value) {
 
     /** Reads a GTIN of 8, 12, 13 or 14 digits, also grouped or as spreadsheets write numbers; empty when the text is none. */
     public static Optional<Gtin> read(String typed) {
-        String digits = Spelling.plain(typed).replaceAll("^'|^\\(01\\)|[.,]0{1,2}$|[\\s-]", "");
+        String bare = Spelling.plain(typed).replaceAll("^'|^\\(01\\)|[.,]0{1,2}$|[\\s-]", "");
+        String digits = THOUSANDS.matcher(bare).matches() ? bare.replaceAll("[^0-9]", "") : bare;
         if (!DIGITS.matcher(digits).matches()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.WrittenNumber;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -12,6 +13,9 @@ import java.util.regex.Pattern;
 /** Writes typed names, numbers and words as the specification does. What has no clear meaning stays as it is, and the check names it. */
 final class TypedValues {
     private static final Pattern WITH_UNIT = Pattern.compile("(.*\\S) ?[(（]([^(（]+)[)）]");
+
+    /** The forms of ASCII that Chinese and Japanese keyboards type. */
+    private static final Pattern WIDE = Pattern.compile("[！-～]+");
 
     private TypedValues() {}
 
@@ -61,12 +65,16 @@ final class TypedValues {
                     .map(number -> new RecordCheck.Cell(number.toPlainString(), meant))
                     .orElse(new RecordCheck.Cell(text, unit));
         }
-        // the case of a designation matters: the fit H7 is not h7
         boolean word = characteristic.target() instanceof NominalValue.Words words
                 && !text.equals(words.expected())
-                && text.equalsIgnoreCase(words.expected())
-                && text.matches("[\\p{L} -]{3,}");
+                && isSpelledOtherwise(text, words.expected());
         return new RecordCheck.Cell(word ? characteristic.target().shown() : text, unit);
+    }
+
+    /** Width never matters, but the case of a designation does: the fit H7 is not h7. */
+    private static boolean isSpelledOtherwise(String typed, String expected) {
+        String narrow = WIDE.matcher(typed).replaceAll(wide -> Matcher.quoteReplacement(Spelling.plain(wide.group())));
+        return narrow.equals(expected) || (narrow.equalsIgnoreCase(expected) && narrow.matches("[\\p{L} -]{3,}"));
     }
 
     /** Whether a cell is left with two meanings as a number. */

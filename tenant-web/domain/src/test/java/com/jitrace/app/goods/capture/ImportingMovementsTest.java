@@ -2,6 +2,8 @@ package com.jitrace.app.goods.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.partner.Partners;
@@ -11,6 +13,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Sentence;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +79,25 @@ class ImportingMovementsTest {
         assertThat(List.of(0, 5, 6, 11, 12))
                 .map(index -> status(wine, wine.ref(), index))
                 .containsExactly("sold", "sold", "sold", "sold", "released");
+    }
+
+    @Test
+    void aSaleKeepsItsDayWithoutACityAndACityIsOneLine() {
+        TestChannel wine = TestChannel.of("Wine of an earlier day");
+        String day = LocalDate.ofInstant(APPLICATION.clock().instant(), ZoneOffset.UTC)
+                .minusDays(2)
+                .toString();
+        String file = "code,region,city,date\n%s,DE-HE,,%3$s\n%s,DE-HE,\"Bad\r\nVilbel\",%3$s"
+                .formatted(wine.code(0), wine.code(1), day);
+        assertThat(wine.asBrand(() -> recorded("sell", file))).isEqualTo(2);
+        APPLICATION.settle();
+        assertThat(List.of(0, 1))
+                .map(index -> APPLICATION
+                        .the(Verifying.class)
+                        .verify(wine.code(index))
+                        .sale()
+                        .orElseThrow())
+                .containsExactly(new Verdict.Sale(day, "", "DE-HE"), new Verdict.Sale(day, "Bad Vilbel", "DE-HE"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.supply.part.RecordCheck.Cell;
 import com.jitrace.app.supply.part.RecordFault.Kind;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,15 @@ class RecordCheckTest {
         assertThat(check("", "", cells("500,125")).record())
                 .as("neither meaning is near")
                 .isEmpty();
+    }
+
+    @Test
+    void wideCharactersNameTheSameDesignation() {
+        Map<String, Cell> cells = new HashMap<>(cells("10"));
+        cells.put("material", new Cell("１．４３０１", ""));
+        RecordCheck.Result wide = check("", "", cells);
+        cells.put("material", new Cell("1.4301", ""));
+        assertThat(wide).isEqualTo(check("", "", cells));
     }
 
     @Test

@@ -2,9 +2,19 @@ package com.jitrace.app.goods.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class GtinPrefixTest {
+class GtinTest {
+    @Test
+    void aGtinIsReadAsSpreadsheetsWriteNumbers() {
+        for (String cell :
+                List.of("9,506,000,880,112", "9.506.000.880.112,00", "9’506’000’880’112", "9506000880112.0")) {
+            assertThat(Gtin.read(cell)).as(cell).contains(new Gtin("09506000880112"));
+        }
+        assertThat(Gtin.read("9,506,000,880.112")).isEmpty();
+    }
+
     @Test
     void aGtinIsUnderItsOwnersPrefixWhateverItsIndicator() {
         assertThat(Gtin.read("9506000134352").orElseThrow().isUnder("1234567 9506000"))
