@@ -1,4 +1,4 @@
-/* Scans of a shop or warehouse on their way: scanned → kept → sent → recorded, or refused. A scan's id is its Idempotency-Key. */
+/* Scans of a shop or warehouse on their way: scanned → kept → sent → recorded, or refused. A scan's id is its Idempotency-Key, so it keeps the language in which it was first sent. */
 import {ask} from './server.js';
 import {change, read, write} from './store.js';
 
@@ -19,7 +19,7 @@ export async function signedIn() {
 
 async function submit(scan) {
   try {
-    const {submissions} = await ask(scan.act, scan.body, {...SESSION, headers: {'Idempotency-Key': scan.id}});
+    const {submissions} = await ask(`${scan.act}?lang=${scan.language}`, scan.body, {...SESSION, headers: {'Idempotency-Key': scan.id}});
     await set(scan, {state: 'sent', submissions});
   } catch (trouble) {
     if (!(trouble.status < 500) || PASSING.includes(trouble.status)) throw trouble;
@@ -30,9 +30,9 @@ async function submit(scan) {
 }
 
 async function follow(scan) {
-  const receipts = await Promise.all(scan.submissions.map(id => ask('submissions/' + id, undefined, SESSION)));
+  const receipts = await Promise.all(scan.submissions.map(id => ask(`submissions/${id}?lang=${scan.language}`, undefined, SESSION)));
   const refused = receipts.find(receipt => receipt.state === 'REFUSED');
-  if (refused) await set(scan, {state: 'refused', detail: refused.detail});
+  if (refused) await set(scan, {state: 'refused', detail: refused.advice});
   else if (receipts.every(receipt => receipt.state === 'FINAL')) await set(scan, {state: 'recorded', recordedAt: Date.now()});
 }
 

@@ -4,7 +4,7 @@ import {placeForm} from '../place.js';
 import {prepare, scanner} from '../scanner.js';
 import {expecting} from '../server.js';
 import {read, write} from '../store.js';
-import {aside, button, card, chip, choice, codeField, explain, flat, form, h, link, minute, pause, Refusal, say, text} from '../ui.js';
+import {aside, button, card, chip, choice, codeField, explain, flat, form, h, language, link, minute, pause, Refusal, say, text} from '../ui.js';
 import {refuseSecrets} from './home.js';
 
 const ACTS = ['receipts', 'shipments', 'sales'], SEND_MILLIS = 1500;
@@ -22,7 +22,7 @@ export async function keepSending() {
 const signIn = () => h('a.btn', {href: '/console/signin.xhtml', target: '_blank', 'data-testid': 'sign-in'}, say('work.sign-in'));
 
 const row = scan => h('li.job', {'data-state': scan.state}, chip(COLOURS[scan.state], say('work.' + scan.state)),
-  h('b', `${say('work.' + scan.act)} · ${scan.code.split('/').pop()}`), h('small', say('work.at', minute(scan.at))), scan.detail && h('p', {lang: 'en'}, scan.detail),
+  h('b', `${say('work.' + scan.act)} · ${scan.code.split('/').pop()}`), h('small', say('work.at', minute(scan.at))), scan.detail && h('p', {lang: scan.language}, scan.detail),
   scan.untimed && aside('work.untimed'),
   ['scanned', 'refused'].includes(scan.state) && button('remove', () => changeScans(all => all.filter(one => one.id !== scan.id)).then(refresh), '.plain'));
 
@@ -46,7 +46,7 @@ async function scanning(screen, act, {account, receivers}, {region, city, name})
   async function add(code) {
     typed.control.value = '';
     refuseSecrets(code);
-    const scan = {id: crypto.randomUUID(), account, act, code, at: Date.now(), state: 'scanned'};
+    const scan = {id: crypto.randomUUID(), account, act, code, language, at: Date.now(), state: 'scanned'};
     await changeScans(all => all.some(one => open(one) && one.code === code) ? all : [...all, scan]);
     await refresh();
   }

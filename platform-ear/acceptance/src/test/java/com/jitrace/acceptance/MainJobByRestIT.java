@@ -83,6 +83,7 @@ class MainJobByRestIT {
         JsonObject error = problem.getJsonArray("errors").getJsonObject(0);
         assertThat(error.getString("code")).isEqualTo("capture.sold");
         assertThat(error.getString("subject")).isEqualTo(ref + "/7");
+        assertThat(error.getString("detail")).isEqualTo(item[2] + " was sold already.");
         System.out.println("house-7: a second sale is refused: " + error);
     }
 

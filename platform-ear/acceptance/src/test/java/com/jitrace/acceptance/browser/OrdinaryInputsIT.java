@@ -320,5 +320,19 @@ class OrdinaryInputsIT {
             String item = "/api/v1/items/" + sold[1] + "/" + sold[2];
             assertThat(brand.get(item).toString()).contains("\"SOLD\"");
         }
+        aRefusalNamesTheSoldCodesAsTheyWereSent();
+    }
+
+    private static void aRefusalNamesTheSoldCodesAsTheyWereSent() {
+        String link = codes.get(1_600)[3];
+        String lower = codes.get(1_602)[2].toLowerCase(Locale.ROOT);
+        String sale =
+                "{\"region\":\"DE-HH\",\"codes\":[\"%s\",\"%s\",\"%s\"]}".formatted(link, codes.get(1_601)[2], lower);
+        assertThat(JsonParser.parseString(
+                                brand.call("POST", "/api/v1/sales", JSON, sale).body())
+                        .getAsJsonObject()
+                        .getAsJsonArray("errors"))
+                .extracting(error -> error.getAsJsonObject().get("codes").getAsString())
+                .containsExactly(link, lower);
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -359,7 +360,7 @@ class OwnersIT {
             // the server gets the first sale, and its answer is lost
             page.evaluate(
                     "() => { const send = fetch; let lost; window.fetch = async (...asked) => { const answer = await send(...asked);"
-                            + " if (asked[0].endsWith('sales') && !lost) throw lost = Error(); return answer; }; }");
+                            + " if (asked[0].includes('/sales') && !lost) throw lost = Error(); return answer; }; }");
             page.context().setOffline(false);
             assertThat(page.locator("[data-state=recorded]")).hasCount(5);
             shop.tap("work.shipments")
@@ -369,6 +370,8 @@ class OwnersIT {
                     .sees("work.scanned")
                     .tap("work.record")
                     .sees("work.refused");
+            assertThat(page.locator("[data-state=refused] p[lang=" + language + "]"))
+                    .hasText(Pattern.compile(language.equals("en") ? "sold" : "售"));
         }
         codes.forEach(code -> assertThat(visitor.get("/c/" + code + "?format=json")
                         .getAsJsonObject()

@@ -21,6 +21,10 @@ public record NamedGoods(String ref, int first, int last, String unit) {
         return unit.isEmpty();
     }
 
+    boolean has(String batch, int index) {
+        return ref.equals(batch) && first <= index && index <= last;
+    }
+
     /** The number of things named; a unit counts as one. */
     public int count() {
         return last - first + 1;

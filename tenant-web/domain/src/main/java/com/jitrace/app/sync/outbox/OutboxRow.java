@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Refusal;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -79,6 +80,15 @@ public class OutboxRow {
     /** The chain's coded reason, or "" when it was not refused. */
     public String reason() {
         return reason == null ? "" : reason;
+    }
+
+    /** What a person can do about the refusal; "" when there is none. */
+    public String advice(Texts texts) {
+        if (reason().isEmpty()) {
+            return "";
+        }
+        String key = "refusal." + reason();
+        return texts.has(key) ? texts.say(key) : texts.say("refusal.other", reason());
     }
 
     public String detail() {

@@ -1,20 +1,31 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 
 /** Common answers of several resources. */
 final class Answers {
-    /** One fault. */
-    record Fault(String subject, String code, String detail) {
+    /**
+     * One fault.
+     *
+     * @param sent those of the request's codes that it is about
+     */
+    record Fault(String subject, String code, String detail, List<String> sent) {
+        Fault(String subject, String code, String detail) {
+            this(subject, code, detail, List.of());
+        }
+
         static Fault of(String subject, String code, Object... arguments) {
             return new Fault(subject, code, Texts.in(Language.ENGLISH).say(code, arguments));
         }
@@ -34,6 +45,11 @@ final class Answers {
     }
 
     static Response recorded(Recorded recorded) {
+        return recorded(recorded, Language.ENGLISH, Map.of());
+    }
+
+    /** @param sent the request's codes by the trouble that they have */
+    static Response recorded(Recorded recorded, Language language, Map<Recorded.Trouble, List<String>> sent) {
         if (recorded instanceof Recorded.Waiting waiting) {
             JsonArrayBuilder submissions = JsonFactory.array();
             waiting.outboxIds().forEach(submissions::add);
@@ -46,30 +62,34 @@ final class Answers {
                     .build();
         }
         List<Fault> faults = ((Recorded.NotRecorded) recorded)
-                .troubles().stream().map(Answers::fault).toList();
+                .troubles().stream()
+                        .map(trouble -> fault(trouble, sent.getOrDefault(trouble, List.of()), Texts.in(language)))
+                        .toList();
         return refused("NOT_RECORDED", "Nothing was recorded", faults);
     }
 
-    private static Fault fault(Recorded.Trouble trouble) {
-        return trouble.hindrance()
-                .map(one -> Fault.of(
-                        trouble.subject(),
-                        trouble.code(),
-                        trouble.subject(),
-                        one.goods().count(),
-                        one.other(),
-                        one.remedy()))
-                .orElseGet(() -> Fault.of(trouble.subject(), trouble.code()));
+    private static Fault fault(Recorded.Trouble trouble, List<String> sent, Texts texts) {
+        String detail = trouble.hindrance()
+                .map(one -> {
+                    int count = one.goods().count();
+                    String name = count == 1 && !sent.isEmpty()
+                            ? LabelText.of(sent.getFirst()).serial()
+                            : trouble.subject();
+                    return texts.say(trouble.code(), name, count, one.other(), one.remedy());
+                })
+                .orElseGet(() -> texts.say(trouble.code()));
+        return new Fault(trouble.subject(), trouble.code(), detail, sent);
     }
 
-    /** 422 with every fault; the sentences are in English, and API clients can rely on the codes. */
+    /** 422 with every fault; API clients can rely on the codes, not on the sentences. */
     static Response refused(String code, String title, List<Fault> faults) {
         JsonArrayBuilder errors = JsonFactory.array();
         for (Fault fault : faults) {
-            errors.add(JsonFactory.object()
+            JsonObjectBuilder error = JsonFactory.object()
                     .add("subject", fault.subject())
                     .add("code", fault.code())
-                    .add("detail", fault.detail()));
+                    .add("detail", fault.detail());
+            errors.add(fault.sent().isEmpty() ? error : error.add("codes", JsonFactory.array(fault.sent())));
         }
         String detail = faults.isEmpty() ? title : faults.get(0).detail();
         JsonObject body = JsonFactory.object()

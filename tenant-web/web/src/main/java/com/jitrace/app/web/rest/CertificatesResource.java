@@ -32,7 +32,7 @@ public class CertificatesResource {
     public JsonObject check(@Context UriInfo address, JsonObject request) {
         return certifying
                 .check(Requests.text(request, "sha256"))
-                .map(known -> OwnableItemJson.of(known.item(), OwnerCalls.language(address))
+                .map(known -> OwnableItemJson.of(known.item(), Requests.language(address))
                         .add("holds", known.holds())
                         .build())
                 .orElseThrow(Requests::notFound);

@@ -28,7 +28,7 @@ public class CitiesResource {
         String given = Objects.requireNonNullElse(address.getQueryParameters().getFirst("name"), "")
                 .strip();
         String name = given.substring(0, Math.min(given.length(), NAME_CHARACTERS_MAX));
-        Language language = OwnerCalls.language(address);
+        Language language = Requests.language(address);
         Map<String, JsonObject> byRegion = new LinkedHashMap<>();
         Cities.named(name).stream()
                 .filter(city -> Regions.known(city.region()))

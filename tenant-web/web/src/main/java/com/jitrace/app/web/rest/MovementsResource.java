@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest;
 import com.jitrace.app.goods.capture.CorrectingRecords;
 import com.jitrace.app.goods.capture.DeliveryComparison;
 import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.NamingRefusedCodes;
 import com.jitrace.app.goods.capture.PackingItems;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.ReceivingGoods;
@@ -13,17 +14,21 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -51,6 +56,13 @@ public class MovementsResource {
     @Inject
     private ReceivingGoods receiving;
 
+    @Inject
+    private NamingRefusedCodes naming;
+
+    @Context
+    @SuppressWarnings("NullAway.Init")
+    private UriInfo address;
+
     @POST
     @Path("releases")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -58,7 +70,8 @@ public class MovementsResource {
         Optional<String> lot = Requests.optionalText(request, "lot");
         return remarked(
                 request,
-                Answers.recorded(
+                recorded(
+                        request,
                         lot.isPresent()
                                 ? moving.releaseLot(Requests.selection(request), lot.get(), Requests.where(request))
                                 : moving.release(Requests.selection(request), Requests.where(request))),
@@ -72,8 +85,10 @@ public class MovementsResource {
     public Response ship(JsonObject request) {
         return remarked(
                 request,
-                Answers.recorded(moving.ship(
-                        Requests.selection(request), Requests.text(request, "to"), Requests.where(request))),
+                recorded(
+                        request,
+                        moving.ship(
+                                Requests.selection(request), Requests.text(request, "to"), Requests.where(request))),
                 "to");
     }
 
@@ -87,20 +102,22 @@ public class MovementsResource {
         if (request.containsKey("count")) {
             return remarked(
                     request,
-                    received(receiving.receive(
-                            new ReceivingGoods.Count(
-                                    Requests.texts(request, "codes"),
-                                    some(request, "damaged"),
-                                    some(request, "missing"),
-                                    request.getBoolean("observe", false)),
-                            Requests.where(request))),
+                    received(
+                            request,
+                            receiving.receive(
+                                    new ReceivingGoods.Count(
+                                            Requests.texts(request, "codes"),
+                                            some(request, "damaged"),
+                                            some(request, "missing"),
+                                            request.getBoolean("observe", false)),
+                                    Requests.where(request))),
                     "count",
                     "damaged",
                     "missing",
                     "observe");
         }
         return remarked(
-                request, Answers.recorded(moving.receive(Requests.selection(request), Requests.where(request))));
+                request, recorded(request, moving.receive(Requests.selection(request), Requests.where(request))));
     }
 
     private static List<String> some(JsonObject request, String field) {
@@ -108,7 +125,7 @@ public class MovementsResource {
     }
 
     /** 200 instead of 202 when pieces were only reported and nothing is sent to the chain. */
-    private static Response received(ReceivingGoods.Receipt receipt) {
+    private Response received(JsonObject request, ReceivingGoods.Receipt receipt) {
         if (receipt instanceof ReceivingGoods.Received received) {
             JsonArrayBuilder submissions = JsonFactory.array();
             received.outboxIds().forEach(submissions::add);
@@ -124,7 +141,7 @@ public class MovementsResource {
                                     + received.outboxIds().get(0)))
                             .build();
         }
-        return Answers.recorded(new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
+        return recorded(request, new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
     }
 
     /** The place is required, because consumers see the city and region of a sale; {@code "at"} is its time. */
@@ -136,7 +153,7 @@ public class MovementsResource {
                 .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
         long at = request.containsKey("at") && !request.isNull("at") ? Requests.time(request, "at", now) : now;
-        return remarked(request, Answers.recorded(moving.sell(goods, where, at)), "at");
+        return remarked(request, recorded(request, moving.sell(goods, where, at)), "at");
     }
 
     /** Compares the scanned pieces with the expected ones; records nothing. */
@@ -161,7 +178,7 @@ public class MovementsResource {
     @Path("returns")
     public Response takeBack(JsonObject request) {
         return remarked(
-                request, Answers.recorded(moving.takeBack(Requests.selection(request), Requests.where(request))));
+                request, recorded(request, moving.takeBack(Requests.selection(request), Requests.where(request))));
     }
 
     /** {@code "into"} names an existing unit; without it a new one is created, with {@code "sscc"} on its label. */
@@ -170,11 +187,13 @@ public class MovementsResource {
     public Response pack(JsonObject request) {
         return remarked(
                 request,
-                packed(packing.pack(
-                        Requests.selection(request),
-                        Requests.optionalText(request, "into"),
-                        Requests.optionalText(request, "sscc"),
-                        Requests.where(request))),
+                packed(
+                        request,
+                        packing.pack(
+                                Requests.selection(request),
+                                Requests.optionalText(request, "into"),
+                                Requests.optionalText(request, "sscc"),
+                                Requests.where(request))),
                 "into",
                 "sscc");
     }
@@ -185,8 +204,10 @@ public class MovementsResource {
     public Response unpack(JsonObject request) {
         return remarked(
                 request,
-                packed(packing.unpack(
-                        Requests.selection(request), Requests.text(request, "from"), Requests.where(request))),
+                packed(
+                        request,
+                        packing.unpack(
+                                Requests.selection(request), Requests.text(request, "from"), Requests.where(request))),
                 "from");
     }
 
@@ -194,11 +215,12 @@ public class MovementsResource {
     @POST
     @Path("corrections")
     public Response correct(JsonObject request) {
-        return Answers.recorded(
+        return recorded(
+                request,
                 correcting.correct(Requests.longWhole(request, "submission", Long.MAX_VALUE), Requests.where(request)));
     }
 
-    private static Response packed(PackingItems.Packed outcome) {
+    private Response packed(JsonObject request, PackingItems.Packed outcome) {
         if (outcome instanceof PackingItems.Waiting waiting) {
             return Response.accepted(JsonFactory.object()
                             .add("unit", waiting.unit())
@@ -208,7 +230,16 @@ public class MovementsResource {
                     .location(URI.create("/api/v1/submissions/" + waiting.outboxId()))
                     .build();
         }
-        return Answers.recorded(new Recorded.NotRecorded(((PackingItems.NotPacked) outcome).troubles()));
+        return recorded(request, new Recorded.NotRecorded(((PackingItems.NotPacked) outcome).troubles()));
+    }
+
+    private Response recorded(JsonObject request, Recorded outcome) {
+        return Answers.recorded(
+                outcome,
+                Requests.language(address),
+                outcome instanceof Recorded.NotRecorded refused && request.get("codes") instanceof JsonArray
+                        ? naming.among(new Selection.Codes(Requests.texts(request, "codes")), refused.troubles())
+                        : Map.of());
     }
 
     /** @param own the fields of this act beside goods and place */

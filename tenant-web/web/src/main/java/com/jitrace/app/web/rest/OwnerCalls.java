@@ -16,7 +16,6 @@ import jakarta.json.JsonObject;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import java.util.Optional;
 
 /** What the resources for owners share: the item of the address, and answers. Owners sign their requests and have no account. */
 @Dependent
@@ -43,10 +42,6 @@ class OwnerCalls {
                     guesses.unknownCode(serial);
                     return refusal(OwnerRefusal.UNKNOWN_CODE);
                 });
-    }
-
-    static Language language(UriInfo address) {
-        return Language.choose(Optional.ofNullable(address.getQueryParameters().getFirst("lang")), Optional.empty());
     }
 
     static OwnerRequest signed(JsonObject request) {

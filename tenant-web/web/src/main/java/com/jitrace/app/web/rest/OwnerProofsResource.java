@@ -68,7 +68,7 @@ public class OwnerProofsResource {
     public Response certify(@Context UriInfo address, JsonObject request) {
         OwnerRequest signed = OwnerCalls.signed(request);
         OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
-        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, OwnerCalls.language(address)));
+        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, Requests.language(address)));
         return Response.ok(file, CertifyingOwners.FORMS.get(signed.subject())).build();
     }
 }

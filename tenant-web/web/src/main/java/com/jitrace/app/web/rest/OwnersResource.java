@@ -55,7 +55,7 @@ public class OwnersResource {
     @Path("owner")
     public JsonObject owner(@Context UriInfo address) {
         OwnableItem item = calls.item(address);
-        return OwnableItemJson.of(item, OwnerCalls.language(address))
+        return OwnableItemJson.of(item, Requests.language(address))
                 .add("code", item.verdict().code())
                 .add("returnable", rules.haveRenounce())
                 .add("waiting", relay.isWaiting(item))

@@ -4,6 +4,7 @@ import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
@@ -13,6 +14,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.UriInfo;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +80,11 @@ final class Requests {
             throw refuse("FIELD_FORM", "The field \"" + field + "\" must be a time like 2026-12-18T14:00:00+01:00.");
         }
         return meanings.getFirst().millis(ZoneOffset.UTC, now);
+    }
+
+    /** That of {@code ?lang=}, else English. Accept-Language does not count, because programs send it unasked. */
+    static Language language(UriInfo address) {
+        return Language.choose(Optional.ofNullable(address.getQueryParameters().getFirst("lang")), Optional.empty());
     }
 
     static OrganisationId organisation(String id) {

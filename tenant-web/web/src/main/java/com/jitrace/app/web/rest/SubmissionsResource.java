@@ -10,6 +10,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArray;
@@ -22,6 +23,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.UriInfo;
 import org.jspecify.annotations.Nullable;
 
 /** The records that the signed-in organisation sent to the chain, and the state of its read model. */
@@ -57,16 +60,18 @@ public class SubmissionsResource {
         return rows.build();
     }
 
-    /** The state WAITING, FINAL with its height, or REFUSED with the chain's coded reason. */
+    /** The state WAITING, FINAL with its height, or REFUSED with the chain's coded reason and what to do. */
     @GET
     @Path("submissions/{id}")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
-    public JsonObject one(@PathParam("id") String id) {
+    public JsonObject one(@PathParam("id") String id, @Context UriInfo address) {
         if (!id.matches("[0-9]{1,18}")) {
             throw Requests.notFound();
         }
         return outbox.find(user.required().organisation(), Long.parseLong(id))
-                .map(row -> json(row).build())
+                .map(row -> json(row)
+                        .add("advice", row.advice(Texts.in(Requests.language(address))))
+                        .build())
                 .orElseThrow(Requests::notFound);
     }
 

@@ -7,7 +7,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lists what this organisation sent to the chain, with its state. */
@@ -59,21 +58,12 @@ public class Submissions {
             case FINAL -> "final";
             case REFUSED -> "refused";
         };
-        String advice = Optional.of(row.reason())
-                .filter(reason -> !reason.isEmpty())
-                .map(this::advice)
-                .orElse("");
         return new Row(
                 row.id(),
                 shell.say("subject." + row.subject()),
                 state,
                 shell.say("state." + state),
-                advice,
+                row.advice(shell.text()),
                 row.createdAt());
-    }
-
-    private String advice(String reason) {
-        String key = "refusal." + reason;
-        return shell.text().has(key) ? shell.say(key) : shell.say("refusal.other", reason);
     }
 }
