@@ -316,7 +316,9 @@ export async function verify(answer, ask) {
     const opened = {};
     for (const o of proof.openings || []) opened[await opening(o.salt, o.value)] = o.value;
     const place = (at, fits) => {
-      const there = opened[all.find(e => e.at === at)?.body.place?.open];
+      // an entry without a city has no commitment, and its day is that of its own time
+      const body = all.find(e => e.at === at)?.body || {};
+      const there = body.place?.open ? opened[body.place.open] : body.at && {day: new Date(body.at).toISOString().slice(0, 10)};
       return known('places', there, () => fits(there));
     };
     for (const step of answer.journey.filter(s => s.city)) await place(step.entry, there => there.city === step.city);

@@ -215,6 +215,7 @@ class OwnersIT {
         SealedLabel other = LABELS.remove();
         brand.post("/api/v1/sales", "{\"codes\":[\"" + other.code() + "\"],\"region\":\"DE-BE\"}");
         brand.settle();
+        onRecord.isEverywhere(other.code(), "SOLD");
         try (Phone seller = new Phone(site, browser, language);
                 Phone buyer = new Phone(site, browser, language)) {
             claim(seller, one, "none");

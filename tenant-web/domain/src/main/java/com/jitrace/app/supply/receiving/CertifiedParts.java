@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.RecordedDeviations;
+import com.jitrace.app.supply.part.RecordedLots;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -69,6 +70,7 @@ final class CertifiedParts {
         private final BitSet wanted = new BitSet();
         private final Map<Integer, Making> makings = new HashMap<>();
         private final Map<Integer, List<Finding>> findings = new HashMap<>();
+        private final Map<Integer, String> lots = new HashMap<>();
 
         Batch(String ref, String product, Run.Span span, List<Run> runs) {
             this.ref = ref;
@@ -97,6 +99,9 @@ final class CertifiedParts {
                         .toList();
                 within(record.items().first(), record.items().last()).forEach(index -> findings.put(index, found));
             }
+            for (RecordedLots.OfLot record : new RecordedLots(session).of(ref, span)) {
+                within(record.items().first(), record.items().last()).forEach(index -> lots.put(index, record.lot()));
+            }
         }
 
         private IntStream within(int first, int last) {
@@ -116,7 +121,7 @@ final class CertifiedParts {
             return IntStream.rangeClosed(run.first(), run.last())
                     .mapToObj(index -> new KnownPart(
                             new PartItem(product, ref, index),
-                            state.lot(),
+                            lots.getOrDefault(index, state.lot()),
                             sender,
                             units.isEmpty() ? "" : units.getLast(),
                             facts(

@@ -89,6 +89,8 @@ public class DecidedScans {
                         .texts(session)
                         .stream()
                         .map(id -> session.find(GateScan.class, id))
+                        // a unit's label that is scanned again says nothing about the part
+                        .filter(scan -> scan.unit().isEmpty() || !scan.reasons().contains(Reason.ALREADY_RECEIVED))
                         .toList());
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 /**
  * One part with all that a gate decides by: the chain's facts, its maker's values and earlier decisions.
  *
+ * @param lot by which the sample is counted: the one that its maker wrote, else the chain's, else ""
  * @param sender the party that shipped it here, or "" when that is not known
  * @param unit the outermost unit around it, or ""
  */

@@ -33,7 +33,6 @@ record KnownUnit(String id, ScanFacts.Whereabouts where, List<KnownPart> parts, 
                                                 new Run.Span(
                                                         part.item().index(),
                                                         part.item().index()),
-                                                part.lot(),
                                                 part.allFacts())),
                                 foreign.stream())
                         .toList());

@@ -11,7 +11,7 @@ import java.util.List;
  */
 record UnitFacts(String id, ScanFacts.Whereabouts where, List<Stretch> parts) {
     /** Neighbouring parts of one batch of codes. */
-    record Stretch(String ref, Run.Span span, String lot, ScanFacts facts) {
+    record Stretch(String ref, Run.Span span, ScanFacts facts) {
         int count() {
             return span.last() - span.first() + 1;
         }

@@ -65,7 +65,7 @@ class UnitFinding {
                 rows.stream()
                         .filter(row -> !own.contains(row.ref())
                                 || row.run().state().status().isEmpty())
-                        .map(row -> new UnitFacts.Stretch(row.ref(), row.run().span(), "", new ScanFacts.Unknown()))
+                        .map(row -> new UnitFacts.Stretch(row.ref(), row.run().span(), new ScanFacts.Unknown()))
                         .toList());
     }
 

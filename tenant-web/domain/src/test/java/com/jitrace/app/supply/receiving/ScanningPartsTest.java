@@ -90,6 +90,33 @@ class ScanningPartsTest {
         assertThat(WORKS.scan(gate, WORKS.code(10))).isEqualTo(TOO_THICK);
     }
 
+    @Test
+    void theFirstPartsOfEachLotThatTheMakerWroteAreMeasured() {
+        List<String> lots = List.of("L-1", "L-1", "L-2", "L-2");
+        IntStream.range(0, lots.size()).forEach(at -> WORKS.register(80 + at, 80 + at, lots.get(at), GOOD));
+        WORKS.ship(80, 83);
+        String gate = WORKS.gate(new Sampling(Sampling.Plan.FIRST, 1));
+        for (int first : List.of(80, 82)) {
+            assertThat(WORKS.scan(gate, WORKS.code(first))).isEqualTo("MEASURE");
+            assertThat(WORKS.measure(gate, first, GOOD)).isEqualTo("ACCEPT");
+            assertThat(WORKS.scan(gate, WORKS.code(first + 1))).isEqualTo("ACCEPT");
+        }
+    }
+
+    @Test
+    void aCaseThatIsScannedTwiceLeavesNoRejectionWithItsParts() {
+        TestWorks works = new TestWorks(2);
+        works.register(0, 1, "", GOOD);
+        String label = works.pack(0, 1, 2).getFirst();
+        works.ship(0, 1);
+        String gate = works.gate(Sampling.NOTHING);
+        assertThat(List.of(works.scan(gate, label), works.scan(gate, label)))
+                .containsExactly("ACCEPT", "REJECT [ALREADY_RECEIVED]");
+        works.settle();
+        List<GateScan> history = works.as(Role.AUDITOR, DecidedScans.class, it -> it.about(works.ref, 0));
+        assertThat(history).extracting(GateScan::decision).containsExactly(Decision.ACCEPT);
+    }
+
     private static ClearingGates.Outcome sendBack(String goods, String words) {
         return WORKS.clerk(ClearingGates.class, it -> it.sendBack(goods, words));
     }

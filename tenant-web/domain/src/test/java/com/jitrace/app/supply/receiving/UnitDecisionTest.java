@@ -20,7 +20,7 @@ class UnitDecisionTest {
             new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, new Warnings(true, false));
 
     private static UnitFacts.Stretch stretch(int first, int last, ScanFacts facts) {
-        return new UnitFacts.Stretch("BATCH", new Run.Span(first, last), "", facts);
+        return new UnitFacts.Stretch("BATCH", new Run.Span(first, last), facts);
     }
 
     private static UnitDecision judged(Whereabouts where, UnitFacts.Stretch... parts) {

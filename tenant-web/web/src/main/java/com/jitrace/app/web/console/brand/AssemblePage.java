@@ -1,12 +1,14 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -32,6 +34,9 @@ public class AssemblePage {
     @Inject
     private CheckingItems checking;
 
+    @Inject
+    private LastPlaces places;
+
     private String checked = "";
     private String words = "";
     private String item = "";
@@ -46,6 +51,11 @@ public class AssemblePage {
         this.assembling = assembling;
         this.names = names;
         this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     public record Row(String part, long wanted, long inside, long added, long missing) {}
@@ -99,6 +109,7 @@ public class AssemblePage {
         if (place.unread()) {
             return outcome.noPlace(place);
         }
+        place.where().ifPresent(places::keep);
         Optional<AssemblingItems.Scanned> scanned = scanned();
         return scanned.isEmpty() ? null : outcome.tell("assemble", act, named(recording.apply(scanned.get())));
     }
