@@ -16,6 +16,9 @@ import java.util.stream.LongStream;
 
 /** The launcher as a process of its own, like a user starts it, with its output and exit code. */
 final class LauncherProcess implements AutoCloseable {
+    /** The addresses follow the line "ready after", so that one is too early. */
+    private static final String LAST_LINE = "Ctrl-C stops it";
+
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(300);
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(120);
 
@@ -65,8 +68,8 @@ final class LauncherProcess implements AutoCloseable {
 
     /** Waits until everything runs; fails with the output if the launcher ends. */
     LauncherProcess ready() {
-        Deadline.await(STARTS_WITHIN, () -> !process.isAlive() || said().contains("ready after"));
-        assertThat(said()).contains("ready after");
+        Deadline.await(STARTS_WITHIN, () -> !process.isAlive() || said().contains(LAST_LINE));
+        assertThat(said()).contains(LAST_LINE);
         System.out.println("launcher: ready after "
                 + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");
         return this;
