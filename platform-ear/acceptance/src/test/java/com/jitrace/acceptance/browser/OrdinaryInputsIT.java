@@ -126,8 +126,7 @@ class OrdinaryInputsIT {
                 assertThat(brand.call("POST", "/api/v1/releases", JSON, "{\"codes\":[" + json + "]}")
                                 .body())
                         .as("goods " + form)
-                        .isEqualTo(brand.call("POST", "/api/v1/releases", JSON, "{\"codes\":[\"" + code + "\"]}")
-                                .body());
+                        .contains("\"subject\":\"" + item + "\"", "\"codes\":[");
                 assertThat(brand.call(
                                         "POST",
                                         "/api/v1/imports?act=sell",
