@@ -32,7 +32,7 @@ public class ChainStarter {
             opened = Optional.of(node);
             LOG.log(Level.INFO, "chain {0} in {1}", node.node().genesis().chainId(), settings.chainFolder());
         } catch (IOException e) {
-            throw new UncheckedIOException("the chain in " + settings.chainFolder(), e);
+            throw new UncheckedIOException("the chain does not open: " + e.getMessage(), e);
         }
     }
 

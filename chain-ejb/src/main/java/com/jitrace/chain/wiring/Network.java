@@ -113,7 +113,10 @@ record Network(String self, List<Place> nodes, Optional<String> listen) {
             }
             return new Network(object.text("self"), places, object.optionalText("listen"));
         } catch (RuntimeException e) {
-            throw new IOException(file + " is no description of a network: " + e.getMessage(), e);
+            throw new IOException(
+                    file + " is no description of a network: " + e.getMessage()
+                            + ". It is JSON with sorted fields and no blanks; chain.jar peer, listen and forget change it",
+                    e);
         }
     }
 
@@ -141,7 +144,8 @@ record Network(String self, List<Place> nodes, Optional<String> listen) {
 
     /** The same network with this node added or moved. */
     Network with(Place place) {
-        List<Place> more = new ArrayList<>(without(place.name()).nodes());
+        List<Place> more = new ArrayList<>(nodes);
+        more.removeIf(n -> n.name().equals(place.name()));
         more.add(place);
         return new Network(self, more, listen);
     }

@@ -59,6 +59,14 @@ class NetworkTest {
     }
 
     @Test
+    void aNodeThatIsToldItsOwnAddressStandsThereOnce() throws IOException {
+        Files.writeString(folder.resolve("network.json"), OLD);
+        Network moved = writtenAndRead(Network.read(folder).with(new Network.Place("v1", 7011, 7012)));
+        assertThat(moved.nodes()).hasSize(2);
+        assertThat(moved.peers(CHAIN, Optional.empty()).here().getPort()).isEqualTo(7012);
+    }
+
+    @Test
     void anIpv6AddressStandsInBrackets() throws IOException {
         Network network = writtenAndRead(new Network(
                 "v1",

@@ -17,6 +17,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +40,9 @@ class ArchiveIT {
     private Path java;
     private Path home;
     private int port;
+
+    private final HttpClient balancer = HttpClient.newHttpClient();
+    private Future<?> question = CompletableFuture.completedFuture("none yet");
 
     @BeforeEach
     void unpack() throws Exception {
@@ -93,7 +98,10 @@ class ArchiveIT {
 
         Path output = place.resolve("start.out");
         Process started = process(output, "start", "JITRACE_BASE_URL=http://trace.example.com");
-        Deadline.await(READY_WITHIN, () -> !started.isAlive() || text(output).contains("ready after"));
+        Deadline.await(READY_WITHIN, () -> {
+            askAsABalancerDoes();
+            return !started.isAlive() || text(output).contains("ready after");
+        });
         assertThat(text(output)).contains("ready after").contains("demo data no");
         assertThat(health()).isEqualTo(200);
         assertThat(jitrace("status").said()).startsWith("ready at http://127.0.0.1:" + port);
@@ -119,6 +127,14 @@ class ArchiveIT {
             return Files.getOwner(file).getName();
         } catch (IOException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** The answer does not matter; a question during the start must not hinder it. */
+    private void askAsABalancerDoes() {
+        URI address = URI.create("http://127.0.0.1:" + port + "/health/ready");
+        if (question.isDone()) {
+            question = balancer.sendAsync(HttpRequest.newBuilder(address).build(), BodyHandlers.discarding());
         }
     }
 

@@ -257,6 +257,8 @@ public final class MicroServer implements AutoCloseable {
         return log.lines()
                 .map(String::strip)
                 .filter(line -> EXCEPTION.matcher(line).matches() && !line.contains("Exception List with"))
+                // the server's wrapper; its cause follows
+                .filter(line -> !line.contains("Initialization failed for Singleton"))
                 .findFirst()
                 .or(() -> log.lines()
                         .filter(line -> line.contains("[SEVERE]") || line.contains("\"SEVERE\""))

@@ -28,4 +28,13 @@ class MicroServerTest {
         assertThat(MicroServer.neverReady("{\"keys\": \"the key does not open\",\"chain\":\"ok\"}"))
                 .contains("the key does not open");
     }
+
+    @Test
+    void aBeanThatDoesNotStartIsReportedByItsCause() {
+        assertThat(MicroServer.firstTrouble("""
+                        jakarta.ejb.EJBException: jakarta.ejb.CreateException: Initialization failed for Singleton ChainStarter
+                        Caused by: jakarta.ejb.CreateException: Initialization failed for Singleton ChainStarter
+                        Caused by: java.io.UncheckedIOException: the chain does not open: network.json is no description
+                        """)).endsWith("network.json is no description");
+    }
 }

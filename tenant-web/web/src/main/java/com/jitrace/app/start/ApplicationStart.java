@@ -88,6 +88,9 @@ public class ApplicationStart {
     @Inject
     private RequestsInFlight requests;
 
+    @Inject
+    private Started started;
+
     private final List<Thread> running = new ArrayList<>();
 
     @PostConstruct
@@ -118,6 +121,7 @@ public class ApplicationStart {
         } else {
             run("jitrace-operators", operators::write);
         }
+        started.complete();
     }
 
     private void openMonitoring(InetSocketAddress address) {

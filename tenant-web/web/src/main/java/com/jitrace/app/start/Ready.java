@@ -21,16 +21,24 @@ public class Ready implements HealthCheck {
     private final Organisations organisations;
     private final CheckingKeys keys;
     private final ChainGateway chain;
+    private final Started started;
 
     @Inject
-    Ready(Organisations organisations, CheckingKeys keys, ChainGateway chain) {
+    Ready(Organisations organisations, CheckingKeys keys, ChainGateway chain, Started started) {
         this.organisations = organisations;
         this.keys = keys;
         this.chain = chain;
+        this.started = started;
     }
 
     @Override
     public HealthCheckResponse call() {
+        if (!started.done()) {
+            return HealthCheckResponse.named("jitrace")
+                    .withData("start", "not finished")
+                    .down()
+                    .build();
+        }
         Head head = chain.head();
         String database = database();
         String opened = database.equals("ok") ? keys() : "not known";
