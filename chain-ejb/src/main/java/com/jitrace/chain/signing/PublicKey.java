@@ -32,10 +32,12 @@ public final class PublicKey {
 
     private final byte[] raw;
     private final Ed25519.PublicPoint point;
+    private final NativeVerifier.Key encoded;
 
     private PublicKey(byte[] raw, Ed25519.PublicPoint point) {
         this.raw = raw;
         this.point = point;
+        this.encoded = new NativeVerifier.Key(raw);
     }
 
     /** Empty if these are not the canonical bytes of a point of full order. */
@@ -63,6 +65,13 @@ public final class PublicKey {
     }
 
     public boolean verifies(byte[] message, byte[] signature) {
+        Optional<NativeVerifier> faster = NativeVerifier.ready();
+        return faster.isPresent()
+                ? faster.get().verifies(encoded, message, signature)
+                : verifiesInJava(message, signature);
+    }
+
+    boolean verifiesInJava(byte[] message, byte[] signature) {
         return signature.length == SIGNATURE_BYTES
                 && Ed25519.validatePublicKeyFull(signature, 0)
                 && Ed25519.verify(signature, 0, point, message, 0, message.length);

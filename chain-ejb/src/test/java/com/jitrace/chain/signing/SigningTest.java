@@ -20,8 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SigningTest {
     private static final String ID = "0123456789abcdef0123456789abcdef";
     private static final String CHAIN = ID + ID;
-    private static final BigInteger ORDER =
-            BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
     private static final SecretKey KEY = key(7);
     private static final BatchSigner SIGNER = new BatchSigner(CHAIN, ID, ID, KEY);
 
@@ -70,16 +68,9 @@ class SigningTest {
     void aSignatureWithAnotherSpellingOfSIsRefused() {
         byte[] message = {1, 2, 3};
         byte[] signature = KEY.sign(message);
-        byte[] little = new byte[32];
-        for (int i = 0; i < 32; i++) {
-            little[i] = signature[63 - i];
-        }
-        byte[] big = new BigInteger(1, little).add(ORDER).toByteArray();
         byte[] malleated = signature.clone();
-        Arrays.fill(malleated, 32, 64, (byte) 0);
-        for (int i = 0; i < big.length && i < 32; i++) {
-            malleated[32 + i] = big[big.length - 1 - i];
-        }
+        BigInteger s = Curve.number(Arrays.copyOfRange(signature, 32, 64));
+        System.arraycopy(Curve.little(s.add(Curve.ORDER)), 0, malleated, 32, 32);
         assertThat(KEY.publicKey().verifies(message, malleated)).isFalse();
     }
 
@@ -97,20 +88,9 @@ class SigningTest {
         MessageDigest challenge = MessageDigest.getInstance("SHA-512");
         challenge.update(forged, 0, 32);
         challenge.update(KEY.publicKey().raw());
-        BigInteger s = little(challenge.digest(message)).multiply(little(a)).mod(ORDER);
-        byte[] big = s.toByteArray();
-        for (int i = 0; i < big.length && i < 32; i++) {
-            forged[32 + i] = big[big.length - 1 - i];
-        }
+        BigInteger s = Curve.number(challenge.digest(message)).multiply(Curve.number(a));
+        System.arraycopy(Curve.little(s.mod(Curve.ORDER)), 0, forged, 32, 32);
         assertThat(KEY.publicKey().verifies(message, forged)).isFalse();
-    }
-
-    private static BigInteger little(byte[] bytes) {
-        byte[] big = new byte[bytes.length];
-        for (int i = 0; i < bytes.length; i++) {
-            big[i] = bytes[bytes.length - 1 - i];
-        }
-        return new BigInteger(1, big);
     }
 
     @Test
