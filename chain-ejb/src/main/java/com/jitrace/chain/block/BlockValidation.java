@@ -43,11 +43,16 @@ public record BlockValidation(Ledger ledger, String chainId) {
 
     /** Opens the batch at this index, without a cache. */
     public static OpenedBatch.Opening open(List<byte[]> leaves, int at, String chainId) {
+        return OpenedBatch.open(batch(leaves, at), chainId);
+    }
+
+    /** The bytes of the batch at this index; throws {@link Malformed} if no complete batch is there. */
+    public static SignedBatch batch(List<byte[]> leaves, int at) {
         int end = at + 1 + BatchHeader.parse(leaves.get(at)).count();
         if (end > leaves.size() - 1) {
             throw Malformed.form("a batch that reaches beyond its block");
         }
-        return OpenedBatch.open(new SignedBatch(leaves.get(at), leaves.subList(at + 1, end)), chainId);
+        return new SignedBatch(leaves.get(at), leaves.subList(at + 1, end));
     }
 
     public Result judge(Tip parent, State state, byte[] body) {

@@ -61,11 +61,14 @@ public record SignatureLine(String name, byte[] hash, byte[] signature) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof SignatureLine line && text().equals(line.text());
+        return other instanceof SignatureLine line
+                && Arrays.equals(signature, line.signature)
+                && Arrays.equals(hash, line.hash)
+                && name.equals(line.name);
     }
 
     @Override
     public int hashCode() {
-        return text().hashCode();
+        return Arrays.hashCode(signature);
     }
 }

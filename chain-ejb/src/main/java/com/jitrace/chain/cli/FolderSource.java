@@ -179,7 +179,9 @@ final class FolderSource implements Source {
             return tip.height() == 0 ? Optional.empty() : Optional.of("watermark: there is none");
         }
         try {
-            Watermark mark = watermark(CanonicalJson.parse(Files.readAllBytes(file)));
+            Watermark stored = watermark(CanonicalJson.parse(Files.readAllBytes(file)));
+            Watermark last = blocks.journalled() ? blocks.watermark() : stored;
+            Watermark mark = new Watermark(last.height(), last.size(), last.root());
             return beside(mark, tip, replayed)
                     .map(why ->
                             "watermark: height " + mark.height() + ", size " + mark.size() + " does not fit " + why);

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /** Checks the form of single values, both when a record is constructed and when bytes are read; throws {@link Malformed}. */
 final class Form {
-    private static final Pattern REF = Pattern.compile("[0-9A-HJKMNP-TV-Z]{5}");
+    private static final String REF_SYMBOLS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    private static final int REF_CHARS = 5;
     private static final Pattern COUNTRY = Pattern.compile("[A-Z]{2}");
     private static final Pattern REGION = Pattern.compile("[A-Z]{2}-[A-Z0-9]{1,3}");
     private static final Pattern AREA = Pattern.compile("\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?");
@@ -30,7 +31,14 @@ final class Form {
     }
 
     static String ref(String value) {
-        return matching(REF, value, "a batch reference");
+        boolean good = value.length() == REF_CHARS;
+        for (int i = 0; good && i < REF_CHARS; i++) {
+            good = REF_SYMBOLS.indexOf(value.charAt(i)) >= 0;
+        }
+        if (!good) {
+            throw Malformed.form("not a batch reference");
+        }
+        return value;
     }
 
     static String country(String value) {

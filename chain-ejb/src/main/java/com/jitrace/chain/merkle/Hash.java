@@ -40,10 +40,20 @@ public final class Hash implements Comparable<Hash> {
 
     /** Reads 64 lower-case hex digits. */
     public static Hash hex(String text) {
-        if (text.length() != 2 * BYTES || !text.chars().allMatch(c -> c >= '0' && c <= '9' || c >= 'a' && c <= 'f')) {
+        if (!isHex(text)) {
             throw new IllegalArgumentException("not 64 lower-case hex digits: " + text);
         }
         return new Hash(HexFormat.of().parseHex(text));
+    }
+
+    /** Whether these are 64 lower-case hex digits. */
+    public static boolean isHex(String text) {
+        boolean hex = text.length() == 2 * BYTES;
+        for (int at = 0; hex && at < text.length(); at++) {
+            char c = text.charAt(at);
+            hex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+        }
+        return hex;
     }
 
     /** SHA-256 of the concatenated parts. */

@@ -17,6 +17,20 @@ public final class ItemTree {
         Place child(int side) {
             return new Place(batch, height - 1, 2 * index + side);
         }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Place place
+                    && index == place.index
+                    && height == place.height
+                    && batch.equals(place.batch);
+        }
+
+        /** A record's own hash gives neighbouring places of different heights the same value. */
+        @Override
+        public int hashCode() {
+            return (batch.hashCode() + index) * 0x9E3779B1 + height * 0x85EBCA6B;
+        }
     }
 
     public sealed interface Node {}

@@ -23,6 +23,16 @@ public final class StateTree {
             }
             return new Place(depth + 1, Hash.of(bits));
         }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Place place && depth == place.depth && prefix.equals(place.prefix);
+        }
+
+        @Override
+        public int hashCode() {
+            return prefix.hashCode() * 31 + depth;
+        }
     }
 
     public sealed interface Node {

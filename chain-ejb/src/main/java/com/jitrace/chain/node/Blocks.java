@@ -5,7 +5,7 @@ import com.jitrace.chain.validator.Watermark;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The blocks of a node, its certificates and its watermark. Every write is durable before the method returns. */
+/** The blocks of a node, its certificates and its watermark. Every write but {@link #certify} is durable before the method returns. */
 public interface Blocks extends AutoCloseable {
     /**
      * Why the stored blocks cannot be trusted, for example damage, or fewer blocks than the watermark states; empty if they can. If present,
@@ -32,13 +32,21 @@ public interface Blocks extends AutoCloseable {
      */
     void firm() throws IOException;
 
-    /** Appends block {@code height() + 1}. */
-    void append(long firstIndex, byte[] body) throws IOException;
+    /** Appends block {@code height() + 1} and sets the watermark, both or neither. */
+    void append(long firstIndex, byte[] body, Watermark watermark) throws IOException;
+
+    /** Appends a block that this node does not sign. */
+    default void append(long firstIndex, byte[] body) throws IOException {
+        append(firstIndex, body, watermark());
+    }
 
     void watermark(Watermark watermark) throws IOException;
 
-    /** Appends the certificate of block {@code certified() + 1}. */
+    /** Appends the certificate of block {@code certified() + 1}. It is durable with the next block, or after {@link #sync}. */
     void certify(String note) throws IOException;
+
+    /** Makes the last certificate durable. The caller's thread may be interrupted meanwhile. */
+    void sync() throws IOException;
 
     /**
      * Replaces the last block, which has no certificate, by the block that others certified at its height. The replacement is atomic, also in a

@@ -15,6 +15,7 @@ import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.ledger.Overlay;
 import com.jitrace.chain.node.propose.OrderedBody;
 import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.validator.Watermark;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -36,7 +37,7 @@ final class CertifiedChain {
     private final StateStore store;
     private final Ledger ledger;
     private final BlockValidation succession;
-    private final Function<String, Optional<OpenedBatch>> known;
+    private final Function<SignedBatch, Optional<OpenedBatch>> known;
     private volatile Tip tip;
     private volatile Optional<Voting> voting = Optional.empty();
     private Optional<String> last = Optional.empty();
@@ -45,8 +46,8 @@ final class CertifiedChain {
     /** The validators for one height; every batch and every vote needs them. */
     private record Voting(long height, InForce inForce) {}
 
-    /** @param known returns batches by id whose signature this node has already verified */
-    CertifiedChain(Archive parts, Ledger ledger, Function<String, Optional<OpenedBatch>> known) {
+    /** @param known returns a batch that this node has already opened and verified */
+    CertifiedChain(Archive parts, Ledger ledger, Function<SignedBatch, Optional<OpenedBatch>> known) {
         this.genesis = parts.genesis();
         this.belongings = new StartupCheck(parts.blocks(), parts.identity());
         this.blocks = parts.blocks();
@@ -254,14 +255,10 @@ final class CertifiedChain {
     }
 
     private OpenedBatch.Opening open(List<byte[]> leaves, int at) {
-        OpenedBatch.Opening opening = BlockValidation.open(leaves, at, genesis.chainId());
-        if (opening instanceof OpenedBatch.Opened opened) {
-            return known.apply(opened.batch().batchId())
-                    .filter(b -> b.source().equals(opened.batch().source()))
-                    .<OpenedBatch.Opening>map(OpenedBatch.Opened::new)
-                    .orElse(opening);
-        }
-        return opening;
+        SignedBatch source = BlockValidation.batch(leaves, at);
+        return known.apply(source)
+                .<OpenedBatch.Opening>map(OpenedBatch.Opened::new)
+                .orElseGet(() -> OpenedBatch.open(source, succession.chainId()));
     }
 
     /** Parses a certificate; empty unless it is one for this block by the validators that must sign it. */
@@ -289,7 +286,7 @@ final class CertifiedChain {
         }
     }
 
-    /** Makes a block final whose leaves are durable. */
+    /** Makes a block the tip whose leaves are durable. */
     void settle(Executed block, Certificate certificate) throws IOException {
         blocks.certify(certificate.note());
         last = Optional.of(certificate.note());

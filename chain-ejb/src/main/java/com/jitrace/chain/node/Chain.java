@@ -13,6 +13,7 @@ import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.propose.OrderedBody;
 import com.jitrace.chain.node.propose.Ordering;
 import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.validator.Equivocation;
 import com.jitrace.chain.validator.Vote;
 import com.jitrace.chain.validator.Votes;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The chain on this node. Each block passes: validate → leaves durable → watermark durable → sign → send → certificate durable → state → final.
+ * The chain on this node. Each block passes: validate → leaves and watermark durable → sign → send → certificate → state → durable → final.
  * Every write holds this object's lock. Any failure halts the node: it stops voting and reports the reason.
  */
 final class Chain implements AutoCloseable {
@@ -70,17 +71,22 @@ final class Chain implements AutoCloseable {
     private volatile Optional<Pending> pending = Optional.empty();
     private volatile Optional<String> haltReason = Optional.empty();
     private final PostponedBlock holding = new PostponedBlock();
+    private final Announcements announcements = new Announcements();
+    /** The last block that clients may see. */
+    private volatile Tip shown;
+
     private boolean closed;
     private boolean oriented;
 
-    /** @param known returns batches by id whose signature this node has already verified */
-    Chain(Node.Parts parts, Ledger ledger, Function<String, Optional<OpenedBatch>> known, Watcher watcher) {
+    /** @param known returns a batch that this node has already opened and verified */
+    Chain(Node.Parts parts, Ledger ledger, Function<SignedBatch, Optional<OpenedBatch>> known, Watcher watcher) {
         this.certified = new CertifiedChain(parts.archive(), ledger, known);
         this.identity = parts.identity();
         this.blocks = parts.blocks();
         this.clock = parts.clock();
         this.alone = parts.peers().names().isEmpty();
         this.watcher = watcher;
+        this.shown = certified.tip();
     }
 
     /** Brings the state and the last block up to date with the disk. Halts the node if the blocks cannot be the ones that it wrote. */
@@ -91,7 +97,8 @@ final class Chain implements AutoCloseable {
             return;
         }
         try {
-            certified.recover().or(certified::closed).or(this::older).ifPresent(this::halt);
+            certified.recover().or(certified::closed).or(this::unfitAlone).ifPresent(this::halt);
+            shown = tip();
             if (haltReason.isEmpty() && blocks.height() > tip().height()) {
                 finishTail();
             }
@@ -104,16 +111,8 @@ final class Chain implements AutoCloseable {
         }
     }
 
-    /**
-     * Why a chain without peers is an older copy: the database has seen blocks that are not here, and this key has signed them. With peers the node
-     * fetches the missing blocks, and does not vote before it has them.
-     */
-    private Optional<String> older() {
-        return alone && tip().height() < blocks.expected()
-                ? Optional.of("this chain ends at height " + tip().height() + ", but the database has seen height "
-                        + blocks.expected() + ": an older copy of the chain was put in place. Put the newer one back,"
-                        + " or restore database and chain from one backup")
-                : Optional.empty();
+    private Optional<String> unfitAlone() {
+        return alone ? new StartupCheck(blocks, identity).unfitAlone(tip().height(), setInForce()) : Optional.empty();
     }
 
     /** Handles a block that was written, and perhaps signed, but not certified when the node stopped. */
@@ -126,7 +125,7 @@ final class Chain implements AutoCloseable {
             if (reported.isPresent()) {
                 settle(valid.block(), reported.get());
             } else if (alone || votes()) {
-                vote(valid.block());
+                vote(valid.block(), blocks::watermark);
             }
             // A node that does not vote wrote this block because it had a certificate, and will receive that again.
         } else if (certified.outdated(body)) {
@@ -148,8 +147,7 @@ final class Chain implements AutoCloseable {
         }
         BlockValidation.Result result = certified.judge(BlockBody.decode(body.get()));
         if (result instanceof BlockValidation.Valid valid) {
-            blocks.append(valid.block().firstIndex(), body.get());
-            vote(valid.block());
+            appendAndVote(valid.block(), body.get());
         } else {
             halt("the block of the epoch document: " + ((BlockValidation.Invalid) result).why());
         }
@@ -180,13 +178,13 @@ final class Chain implements AutoCloseable {
     }
 
     /** Accepts an ordered body. All nodes skip a body that is not a valid successor of the last certified block; it uses no height. */
-    synchronized Ordering.Taking ordered(byte[] body) {
-        if (haltReason.isPresent() || closed) {
-            return Ordering.Taking.DONE;
-        }
-        Optional<OrderedBody> ordered = OrderedBody.read(body);
-        long height = ordered.map(o -> o.header().height()).orElse(0L);
-        if (height <= tip().height()) {
+    Ordering.Taking ordered(byte[] body) {
+        return OrderedBody.read(body).map(this::ordered).orElse(Ordering.Taking.DONE);
+    }
+
+    private synchronized Ordering.Taking ordered(OrderedBody body) {
+        long height = body.header().height();
+        if (haltReason.isPresent() || closed || height <= tip().height()) {
             return Ordering.Taking.DONE;
         } else if (height > tip().height() + 1) {
             return alone ? Ordering.Taking.DONE : holding.hold(height, clock.millis());
@@ -196,16 +194,15 @@ final class Chain implements AutoCloseable {
             return Ordering.Taking.LATER;
         }
         try {
-            Optional<Executed> successor = certified.successor(ordered.get());
+            Optional<Executed> successor = certified.successor(body);
             if (successor.isEmpty() || !mayVote(successor.get())) {
                 return Ordering.Taking.DONE;
-            } else if (ordered.get().header().time() > clock.millis() + AHEAD_MILLIS_MAX) {
+            } else if (body.header().time() > clock.millis() + AHEAD_MILLIS_MAX) {
                 // The same body is delivered again until its time has come; keep the result.
                 certified.candidate(successor.get());
                 return Ordering.Taking.LATER;
             }
-            blocks.append(successor.get().firstIndex(), body);
-            vote(successor.get());
+            appendAndVote(successor.get(), body.bytes());
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.ERROR, "writing a block", e);
             halt("writing height " + (tip().height() + 1) + " failed: " + e.getMessage());
@@ -213,36 +210,71 @@ final class Chain implements AutoCloseable {
         return Ordering.Taking.DONE;
     }
 
-    /** Votes for a block whose leaves are durable. With a quorum it becomes final at once. */
-    private void vote(Executed block) throws IOException {
+    /** Accepts a body that the leader has sent. It counts as ordered as soon as the leader votes for it. */
+    synchronized void announced(byte[] body) {
+        OrderedBody.read(body).ifPresent(announcements::sent);
+        follow();
+    }
+
+    private void follow() {
+        try {
+            if (pending.isEmpty() && haltReason.isEmpty() && !closed) {
+                announcements.ordered(certified).ifPresent(this::ordered);
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "executing a block", e);
+            halt("executing height " + (tip().height() + 1) + " failed: " + e.getMessage());
+        }
+    }
+
+    private void appendAndVote(Executed block, byte[] body) throws IOException {
+        vote(block, mark -> blocks.append(block.firstIndex(), body, mark));
+    }
+
+    /** Makes a watermark durable, and the block that it is about. */
+    private interface Marking {
+        void write(Watermark mark) throws IOException;
+    }
+
+    /** Votes for a block. With a quorum it is certified at once. */
+    private void vote(Executed block, Marking marking) throws IOException {
         CheckpointText text = certified.text(block.tip());
         if (!blocks.watermark().allows(certified.era(), text)) {
             halt("size " + text.size() + " was signed with another root, or a larger one was");
             return;
         }
-        blocks.watermark(Watermark.of(certified.era(), block.header().height(), text));
+        marking.write(Watermark.of(certified.era(), block.header().height(), text));
         Vote vote = new Vote(text, identity.vote(text, setInForce()));
-        votes.hear(setInForce(), vote);
+        votes.cast(setInForce(), vote);
         pending = Optional.of(new Pending(block, vote));
+        // Sent before it is counted: a certified block has no vote to send any more, and others may need this one.
+        watcher.moved();
         count();
         if (pending.isPresent() && alone) {
             halt("this node's vote alone is no quorum, and it has no peers");
         }
-        watcher.moved();
     }
 
-    /** Counts another validator's vote. */
-    synchronized void hear(Vote vote) {
+    /**
+     * Counts another validator's vote.
+     *
+     * @param leader the ordering's, if this node knows it
+     */
+    synchronized void hear(String sender, Vote vote, Optional<String> leader) {
         if (haltReason.isPresent() || closed) {
             return;
         }
-        votes.hear(setInForce(), vote).ifPresent(watcher::lied);
+        votes.hear(setInForce(), sender, vote).ifPresent(watcher::lied);
+        if (leader.equals(Optional.of(sender))) {
+            announcements.voted(vote.text());
+        }
         try {
             count();
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.ERROR, "writing a certificate", e);
             halt("certifying height " + (tip().height() + 1) + " failed: " + e.getMessage());
         }
+        follow();
     }
 
     private void count() throws IOException {
@@ -259,6 +291,10 @@ final class Chain implements AutoCloseable {
     private void settle(Executed block, Certificate certificate) throws IOException {
         certified.settle(block, certificate);
         pending = Optional.empty();
+        if (alone) {
+            // If the certificate is lost, the next start signs the same one.
+            shown = tip();
+        }
         watcher.certified(block);
         notifyAll();
         takeAdopted();
@@ -361,6 +397,31 @@ final class Chain implements AutoCloseable {
 
     Tip tip() {
         return certified.tip();
+    }
+
+    /**
+     * The last block whose certificate is durable; for all that clients are told. Without that, a power cut and a lying validator together could
+     * make a settlement choose another block than the one that was called final. A node without clients saves this sync.
+     */
+    Tip shown() {
+        if (shown.height() < tip().height()) {
+            sync();
+        }
+        return shown;
+    }
+
+    /** Makes the last certificate durable. */
+    synchronized void sync() {
+        if (haltReason.isPresent() || closed) {
+            return;
+        }
+        try {
+            blocks.sync();
+            shown = tip();
+        } catch (IOException e) {
+            LOG.log(Level.ERROR, "syncing a certificate", e);
+            halt("certifying height " + tip().height() + " failed: " + e.getMessage());
+        }
     }
 
     /** The body that waits for votes, if this node voted for one. */

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /** A node: accepts batches, makes and certifies blocks, answers queries. {@link #close} stops its threads and closes its parts. */
 public final class Node implements ChainGateway, AutoCloseable {
@@ -102,7 +103,7 @@ public final class Node implements ChainGateway, AutoCloseable {
         this.parts = parts;
         this.equivocations = new EquivocationStore(parts.evidence());
         this.ledger = new Ledger(OpenedBatch::signedBy, parts.epochs());
-        this.chain = new Chain(parts, ledger, pool::get, new Watch());
+        this.chain = new Chain(parts, ledger, pool::opened, new Watch());
         this.publication = new Publication(chain, parts);
         this.history = new ValidatorHistory(height -> blocks(height, 1).getFirst(), parts.state()::tiles);
         this.intake = new BatchIntake(parts, ledger, pool, outcomes);
@@ -159,25 +160,34 @@ public final class Node implements ChainGateway, AutoCloseable {
         return node;
     }
 
-    private void begin(Ordering.Consumer consumer) {
-        boolean alone = parts.peers().names().isEmpty();
-        if (alone
-                && (parts.genesis().validators().size() != 1
-                        || !parts.identity().in(parts.genesis().validatorSet()))) {
-            throw new IllegalArgumentException("without peers this node can only be the one validator of its chain");
-        }
+    private void begin(Function<byte[], Ordering.Taking> taking) {
         chain.recover();
         validating.set(parts.state().tip().isPresent() && chain.member());
         parts.peers().start(peers);
-        if (!alone) {
+        if (!chain.alone()) {
             peers.votes().beginRound();
         }
-        parts.ordering().start(consumer);
+        parts.ordering().start(new Ordering.Consumer() {
+            @Override
+            public Ordering.Taking ordered(byte[] body) {
+                return taking.apply(body);
+            }
+
+            @Override
+            public void announced(byte[] body) {
+                chain.announced(body);
+            }
+        });
     }
 
     boolean step() throws InterruptedException {
         peers.tick();
         return proposer.step();
+    }
+
+    /** As in {@link #head}, which may sync. */
+    Optional<String> haltReason() {
+        return chain.haltReason();
     }
 
     /** Evidence that validators signed two roots for one size, at most one for each key. */
@@ -247,7 +257,7 @@ public final class Node implements ChainGateway, AutoCloseable {
         if (place.isPresent()) {
             // The index is written shortly before the tip moves: a client that reads "final" must also find the
             // block.
-            return place.get().height() <= chain.tip().height()
+            return place.get().height() <= chain.shown().height()
                     ? new Outcome.Final(
                             place.get().height(),
                             place.get().firstIndex(),
@@ -263,7 +273,7 @@ public final class Node implements ChainGateway, AutoCloseable {
 
     @Override
     public Head head() {
-        Tip tip = chain.tip();
+        Tip tip = chain.shown();
         return new Head(tip.height(), tip.log().size(), Math.max(0, tip.time()), chain.haltReason());
     }
 
@@ -282,7 +292,7 @@ public final class Node implements ChainGateway, AutoCloseable {
     @Override
     public List<CertifiedBlock> blocks(long fromHeight, int blocksMax) {
         List<CertifiedBlock> found = new ArrayList<>();
-        long last = chain.tip().height();
+        long last = chain.shown().height();
         long bytes = 0;
         try {
             for (long height = Math.max(1, fromHeight);

@@ -38,6 +38,8 @@ final class PeerSync implements Runnable, Peers.Listener {
 
     private volatile long toldAt = Long.MIN_VALUE / 2;
     private long behindAt = -1;
+    private long heightAtTick;
+    private long syncedHeight;
     private final AtomicInteger adopting = new AtomicInteger();
     private boolean begun;
 
@@ -77,6 +79,7 @@ final class PeerSync implements Runnable, Peers.Listener {
 
     /** Does everything that is due now. */
     void tick() {
+        syncWhenQuiet();
         if (peers.names().isEmpty()) {
             return;
         }
@@ -90,6 +93,16 @@ final class PeerSync implements Runnable, Peers.Listener {
         }
         catchUp(now);
         batches.offerWaiting();
+    }
+
+    /** The next block would make the last certificate durable; this does it if none came for a tick. */
+    private void syncWhenQuiet() {
+        long height = chain.tip().height();
+        if (height == heightAtTick && height > syncedHeight) {
+            chain.sync();
+            syncedHeight = height;
+        }
+        heightAtTick = height;
     }
 
     /** Sends this node's status, including its vote, to all peers. */
@@ -126,7 +139,9 @@ final class PeerSync implements Runnable, Peers.Listener {
     public void heard(String from, PeerMessage message) {
         if (message instanceof PeerMessage.Standing standing) {
             states.hear(from, standing, clock.millis());
-            standing.vote().flatMap(Vote::parse).ifPresent(chain::hear);
+            standing.vote()
+                    .flatMap(Vote::parse)
+                    .ifPresent(vote -> chain.hear(from, vote, parts.ordering().leader()));
             if (standing.asks() != 0) {
                 peers.send(from, chain.standing(0, standing.asks()));
             }

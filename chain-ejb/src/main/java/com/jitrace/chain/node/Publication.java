@@ -70,10 +70,11 @@ final class Publication implements AutoCloseable {
             return;
         }
         synchronized (chain) {
-            Tip tip = chain.tip();
+            Tip tip = chain.shown();
             lock.writeLock().lock();
             try {
                 if (tip.height() == 0
+                        || tip.height() < chain.tip().height()
                         || published.filter(p -> p.tip().equals(tip)).isPresent()) {
                     return;
                 }

@@ -2,6 +2,7 @@ package com.jitrace.chain.node;
 
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
+import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.validator.Watermark;
 import java.io.IOException;
 import java.util.Optional;
@@ -17,6 +18,22 @@ record StartupCheck(Blocks blocks, Identity identity) {
                     + ", signed " + mark.height());
         }
         return Optional.empty();
+    }
+
+    /**
+     * Why a node without peers cannot go on: it is not the only validator, or it is an older copy, whose key has signed blocks that only the
+     * database knows. With peers it would fetch those, and not vote before.
+     */
+    Optional<String> unfitAlone(long height, ValidatorSet set) {
+        if (Math.max(height, blocks.watermark().height()) < blocks.expected()) {
+            return Optional.of("this chain ends at height " + height + ", but the database has seen height "
+                    + blocks.expected() + ": an older copy of the chain was put in place. Put the newer one back,"
+                    + " or restore database and chain from one backup");
+        }
+        return set.validators().size() > 1 || !identity.in(set)
+                ? Optional.of("this node knows no other one, but the validators are " + set.names()
+                        + ": it does not vote before it is told where they are (chain.jar peer)")
+                : Optional.empty();
     }
 
     private boolean signedAbove(long mark) throws IOException {

@@ -6,14 +6,16 @@ import com.jitrace.chain.checkpoint.SignatureLine;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.Vkey;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The last votes of every validator. A vote may arrive before its block, more than once, or for another block. A validator's votes can only
- * displace its own older ones. Not thread-safe.
+ * The last votes of every validator. A vote may arrive before its block, more than once, or for another block. Its signature is verified only when
+ * a certificate needs it, or when it contradicts another vote. A validator's votes can only displace its own older ones. Not thread-safe.
  */
 public final class Votes {
     /**
@@ -22,62 +24,99 @@ public final class Votes {
      */
     private static final int KEPT_OF_EACH = 4;
 
-    private record Heard(Vkey vkey, Vote vote) {}
+    private static final class Heard {
+        private final Vkey vkey;
+        private final Vote vote;
+        private boolean verified;
 
-    private final Map<String, Deque<Heard>> heard = new HashMap<>();
+        private Heard(Vkey vkey, Vote vote) {
+            this.vkey = vkey;
+            this.vote = vote;
+        }
+
+        private boolean signed() {
+            verified = verified || vote.line().isOf(vkey, vote.text().text());
+            return verified;
+        }
+    }
+
+    private final Map<Vkey, Deque<Heard>> heard = new HashMap<>();
+
+    /** Stores the vote that this node has just signed with its key in this set. */
+    public void cast(ValidatorSet set, Vote vote) {
+        set.named(vote.line().name()).ifPresent(vkey -> {
+            Heard own = new Heard(vkey, vote);
+            own.verified = true;
+            keep(own);
+        });
+    }
 
     /**
-     * Stores a vote if a validator of this set signed it.
+     * Stores a vote if its sender is a validator of this set and the vote bears its name. A vote in another's name could displace that one's.
      *
      * @return evidence, if the same key signed another root for this size before
      */
-    public Optional<Equivocation> hear(ValidatorSet set, Vote vote) {
-        Optional<Vkey> voter = set.named(vote.line().name());
-        if (voter.isEmpty()) {
+    public Optional<Equivocation> hear(ValidatorSet set, String sender, Vote vote) {
+        Optional<Vkey> voter =
+                set.named(sender).filter(v -> v.name().equals(vote.line().name()));
+        if (voter.isEmpty() || of(voter.get()).stream().anyMatch(h -> h.vote.equals(vote))) {
             return Optional.empty();
         }
-        Vkey vkey = voter.get();
-        Deque<Heard> before = heard.computeIfAbsent(vkey.text(), v -> new ArrayDeque<>());
-        if (before.stream().anyMatch(h -> h.vote().equals(vote))
-                || !vote.line().isOf(vkey, vote.text().text())) {
-            return Optional.empty();
-        }
-        Optional<Equivocation> lie = before.stream()
-                .filter(h -> contradict(h.vote().text(), vote.text()))
+        Heard next = new Heard(voter.get(), vote);
+        Optional<Equivocation> lie = of(next.vkey).stream()
+                .filter(h -> contradict(h.vote.text(), vote.text()) && h.signed() && next.signed())
                 .findFirst()
-                .map(h -> new Equivocation(vkey, h.vote().note(), vote.note()));
-        before.addLast(new Heard(vkey, vote));
-        if (before.size() > KEPT_OF_EACH) {
-            before.removeFirst();
-        }
+                .map(h -> new Equivocation(next.vkey, h.vote.note(), vote.note()));
+        keep(next);
         return lie;
     }
 
-    private static boolean contradict(CheckpointText one, CheckpointText other) {
-        return one.origin().equals(other.origin())
-                && one.size() == other.size()
-                && !one.root().equals(other.root());
+    private Deque<Heard> of(Vkey vkey) {
+        return heard.computeIfAbsent(vkey, v -> new ArrayDeque<>());
     }
 
-    /** The certificate for this text, once a quorum of the set has signed it; lines in the set's order. */
+    private void keep(Heard next) {
+        Deque<Heard> kept = of(next.vkey);
+        kept.addLast(next);
+        if (kept.size() > KEPT_OF_EACH) {
+            kept.removeFirst();
+        }
+    }
+
+    private static boolean contradict(CheckpointText one, CheckpointText other) {
+        return one.size() == other.size()
+                && !one.root().equals(other.root())
+                && one.origin().equals(other.origin());
+    }
+
+    /** The certificate for this text, once a quorum of the set has signed it: just a quorum of lines, in the set's order. */
     public Optional<Certificate> certificate(ValidatorSet set, CheckpointText text) {
-        Map<String, SignatureLine> lines = new HashMap<>();
-        set.validators().forEach(v -> line(v, text).ifPresent(line -> lines.put(v.name(), line)));
-        if (lines.size() < set.quorum()) {
+        int quorum = set.quorum();
+        List<Heard> claims = new ArrayList<>();
+        for (Vkey vkey : set.validators()) {
+            of(vkey).stream().filter(h -> h.vote.text().equals(text)).forEach(claims::add);
+        }
+        if (claims.size() < quorum) {
+            return Optional.empty();
+        }
+        Map<Vkey, SignatureLine> lines = new HashMap<>();
+        claims.stream().filter(h -> h.verified).forEach(h -> lines.put(h.vkey, h.vote.line()));
+        for (Heard claim : claims) {
+            boolean needed = lines.size() < quorum && !lines.containsKey(claim.vkey);
+            if (needed && claim.signed()) {
+                lines.put(claim.vkey, claim.vote.line());
+            } else if (needed) {
+                of(claim.vkey).remove(claim);
+            }
+        }
+        if (lines.size() < quorum) {
             return Optional.empty();
         }
         return Optional.of(new Certificate(
                 text,
                 set.validators().stream()
-                        .filter(v -> lines.containsKey(v.name()))
-                        .map(v -> lines.get(v.name()))
+                        .filter(lines::containsKey)
+                        .map(lines::get)
                         .toList()));
-    }
-
-    private Optional<SignatureLine> line(Vkey vkey, CheckpointText text) {
-        return heard.getOrDefault(vkey.text(), new ArrayDeque<>()).stream()
-                .filter(h -> h.vote().text().equals(text))
-                .findFirst()
-                .map(h -> h.vote().line());
     }
 }

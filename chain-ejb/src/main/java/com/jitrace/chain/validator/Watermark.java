@@ -34,6 +34,11 @@ public record Watermark(long height, long size, Hash root, long epoch, long open
         return new Watermark(height, size, root, epoch, Math.max(opens, at + 1));
     }
 
+    /** Whether this watermark is the other one or can have followed it. */
+    public boolean covers(Watermark other) {
+        return opens >= other.opens && (epoch > other.epoch || (epoch == other.epoch && size >= other.size));
+    }
+
     /** Whether a report has ended this epoch. */
     public boolean closes(long at) {
         return at < opens;

@@ -85,7 +85,7 @@ public final class ChainNode implements AutoCloseable {
                         ? network.get().orderAddresses()
                         : // Ratis needs a port even if there is no other peer.
                         Map.of(ALONE, "127.0.0.1:" + NewNetwork.freePorts(1).get(0)),
-                network.isPresent() ? founders(genesis, epochs).names() : Set.of(ALONE),
+                network.map(known -> founders(genesis, epochs, known)).orElse(Set.of(ALONE)),
                 tls,
                 network.flatMap(Network::listen)));
         Peers peers = Peers.none();
@@ -129,12 +129,15 @@ public final class ChainNode implements AutoCloseable {
         return Optional.of(new MutualTls(certificate, network.get().certificates()));
     }
 
-    /** The validators with which the Raft group of the present epoch began. */
-    private static ValidatorSet founders(Genesis genesis, Epochs epochs) {
+    /** The validators with which the Raft group of the present epoch began. A node that is the last of its network begins one by itself. */
+    private static Set<String> founders(Genesis genesis, Epochs epochs, Network network) {
+        if (network.nodes().size() == 1) {
+            return Set.of(network.self());
+        }
         int count = epochs.documents().size();
         return count == 0
-                ? genesis.validatorSet()
-                : epochs.documents().get(count - 1).set();
+                ? genesis.validatorSet().names()
+                : epochs.documents().get(count - 1).set().names();
     }
 
     private static Genesis genesis(Settings settings, Path folder, SecretKey voteKey) throws IOException {

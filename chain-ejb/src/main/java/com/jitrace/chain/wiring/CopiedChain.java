@@ -33,12 +33,13 @@ public final class CopiedChain {
         long epoch = new ChainFolder(folder).epochs(genesis).documents().size();
         long end = System.nanoTime() + WAIT_MILLIS_MAX * 1_000_000;
         while (true) {
-            try (SegmentBlocks blocks = SegmentBlocks.look(folder, genesis.chainId())) {
+            try (SegmentBlocks blocks = SegmentBlocks.written(folder, genesis.chainId())) {
                 if (blocks.certified() >= height) {
                     return lines(blocks, height, epoch);
                 } else if (System.nanoTime() > end) {
                     throw new IOException("the chain in " + folder + " ends at height " + blocks.certified()
-                            + ", but the database has seen height " + height);
+                            + ", but the database has seen height " + height
+                            + ". After a power cut, start the node once before it is copied");
                 }
             }
             pause();

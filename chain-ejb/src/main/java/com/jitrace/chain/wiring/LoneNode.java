@@ -24,7 +24,7 @@ final class LoneNode {
         Path folder = home.resolve("chain");
         try (StoppedNode node = StoppedNode.open(home)) {
             Blocks blocks = node.archive().blocks();
-            if (blocks.watermark().height() > blocks.height()) {
+            if (blocks.watermark().height() > blocks.certified()) {
                 throw new IOException("the node in " + home + " was interrupted while it signed a block: start it, stop"
                         + " it, then try again");
             }

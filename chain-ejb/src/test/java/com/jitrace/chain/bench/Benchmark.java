@@ -5,7 +5,6 @@ import com.jitrace.chain.adapter.http.ReadInterface;
 import com.jitrace.chain.cli.VerifySpeed;
 import com.jitrace.chain.cli.VerifySpeed.Speed;
 import com.jitrace.chain.gateway.Outcome;
-import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
@@ -35,21 +34,23 @@ import java.util.stream.Stream;
  * has no limits.
  */
 public final class Benchmark {
-    private static final int CLIENT_THREADS = 2;
+    private static final String BESIDE = "beside=";
 
     private final Node node;
+    private final Client client;
     private final Load load;
     private final LongSupplier cpuNanos;
 
     private Benchmark(Path home, Node node, LongSupplier cpuNanos) throws IOException {
         this.node = node;
+        this.client = new Client(node);
         this.cpuNanos = cpuNanos;
         this.load = new Load(node, SeedFile.read(home.resolve("operators/op1.seed")));
     }
 
     /**
      * @param arguments a folder for the data; then optionally what to run, some of: limits 100 10 1 latency ranges growth growth7 verify memory
-     *     four (default: all but growth7)
+     *     four (default: all these but growth7), and beside=PATH with the chain.jar of another version
      */
     public static void main(String[] arguments) throws Exception {
         Path home = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[0])), "run");
@@ -64,6 +65,11 @@ public final class Benchmark {
         }
         if (wanted.contains("four")) {
             four(home.resolve("four"));
+        }
+        for (String part : wanted) {
+            if (part.startsWith(BESIDE)) {
+                Beside.run(home.resolve("beside"), Path.of(part.substring(BESIDE.length())));
+            }
         }
         if (wanted.contains("verify")) {
             at(
@@ -98,7 +104,7 @@ public final class Benchmark {
     private static void at(Path home, Part part) throws Exception {
         try (ChainNode opened = ChainNode.open(Settings.at(home))) {
             Benchmark benchmark = new Benchmark(home, opened.node(), VerifySpeed::cpuNanos);
-            benchmark.settle(benchmark.load.beginning());
+            benchmark.client.settle(benchmark.load.beginning());
             part.run(benchmark);
         }
     }
@@ -110,7 +116,7 @@ public final class Benchmark {
     private static void four(Path folder) throws Exception {
         try (Council council = Council.open(folder)) {
             Benchmark benchmark = new Benchmark(council.home, council.first.node(), council::cpuNanos);
-            benchmark.settle(benchmark.load.beginning());
+            benchmark.client.settle(benchmark.load.beginning());
             benchmark.throughput("four, warm-up", benchmark.load.stories(400, 100, 1));
             benchmark.throughput("four, batches of 100", benchmark.load.stories(500, 100, 1));
             benchmark.throughput("four, warm-up", benchmark.load.stories(6_000, 1, 1));
@@ -175,7 +181,7 @@ public final class Benchmark {
         throughput("warm-up", load.stories(30, 100, 1));
         for (long entries : sizes) {
             while (node.head().size() < entries) {
-                settle(load.stories(
+                client.settle(load.stories(
                         Math.max(4, (int) Math.min(120, (entries - node.head().size()) / 300)), 100, 1));
             }
             throughput("above %,d leaves, batches of 100".formatted(node.head().size()), load.stories(100, 100, 1));
@@ -206,12 +212,12 @@ public final class Benchmark {
     private void proofSizes(long size, Random random) throws IOException, InterruptedException {
         int inclusion = 0;
         int state = 0;
-        HttpClient client = HttpClient.newHttpClient();
+        HttpClient http = HttpClient.newHttpClient();
         try (LoneServer server = new LoneServer(new ReadInterface(node), 0)) {
             String base = "http://127.0.0.1:" + server.port() + "/chain/";
             for (int i = 0; i < 100; i++) {
-                inclusion = Math.max(inclusion, length(client, base + "proof/" + random.nextLong(size)));
-                state = Math.max(state, length(client, base + "state/" + Load.item(random)));
+                inclusion = Math.max(inclusion, length(http, base + "proof/" + random.nextLong(size)));
+                state = Math.max(state, length(http, base + "state/" + Load.item(random)));
             }
         }
         System.out.printf(
@@ -232,60 +238,14 @@ public final class Benchmark {
         }
     }
 
-    private void settle(List<SignedBatch> batches) throws InterruptedException {
-        for (SignedBatch batch : batches) {
-            submit(batch);
-        }
-        awaitFinal(batches.get(batches.size() - 1).batchId());
-    }
-
-    private void awaitFinal(String batchId) throws InterruptedException {
-        Outcome outcome = node.outcome(batchId);
-        while (outcome instanceof Outcome.Waiting) {
-            node.awaitBlockAfter(node.head().height(), 100);
-            outcome = node.outcome(batchId);
-        }
-        if (!(outcome instanceof Outcome.Final)) {
-            throw new IllegalStateException("not final: " + outcome);
-        }
-    }
-
-    private void submit(SignedBatch batch) {
-        Submission submission = node.submit(batch);
-        while (submission instanceof Submission.Busy) {
-            LockSupport.parkNanos(1_000_000);
-            submission = node.submit(batch);
-        }
-        if (submission instanceof Submission.Refused refused) {
-            throw new IllegalStateException("refused: " + refused);
-        }
-    }
-
     private void throughput(String name, List<SignedBatch> batches) throws Exception {
         int entries = batches.stream().mapToInt(b -> b.entries().size()).sum();
         long blocks = node.head().height();
         long cpu = cpuNanos.getAsLong();
         long begin = System.nanoTime();
-        Thread[] clients = new Thread[CLIENT_THREADS];
-        for (int i = 0; i < CLIENT_THREADS; i++) {
-            // all batches of a brand are sent by the same client, which keeps their order
-            int own = i;
-            clients[i] = new Thread(() -> {
-                for (int at = 0; at < batches.size(); at++) {
-                    if (at / 3 % CLIENT_THREADS == own) {
-                        submit(batches.get(at));
-                    }
-                }
-            });
-            clients[i].start();
-        }
-        for (Thread client : clients) {
-            client.join();
-        }
+        client.submitAll(batches);
         long submitted = System.nanoTime();
-        for (SignedBatch batch : batches) {
-            awaitFinal(batch.batchId());
-        }
+        client.awaitAll(batches);
         double seconds = (System.nanoTime() - begin) / 1e9;
         System.out.printf(
                 "%s: %,.0f events/s, %.1f µs of CPU each (%,d entries, %,d bytes each with their share of the batch, in %,d batches, %.1f s, submitted after %.1f s, %d blocks)%n",
@@ -313,17 +273,17 @@ public final class Benchmark {
         long[] due = new long[batches.size()];
         long[] micros = new long[batches.size()];
         AtomicInteger submitted = new AtomicInteger();
-        Thread client = new Thread(() -> {
+        Thread sender = new Thread(() -> {
             long begin = System.nanoTime();
             for (int i = 0; i < batches.size(); i++) {
                 long at = begin + i * (1_000_000_000L / perSecond);
                 LockSupport.parkNanos(Math.max(0, at - System.nanoTime()));
                 due[i] = at;
-                submit(batches.get(i));
+                client.submit(batches.get(i));
                 submitted.set(i + 1);
             }
         });
-        client.start();
+        sender.start();
         String[] ids = batches.stream().map(SignedBatch::batchId).toArray(String[]::new);
         for (int i = 0; i < ids.length; i++) {
             long height = node.head().height();
@@ -333,7 +293,7 @@ public final class Benchmark {
             }
             micros[i] = (System.nanoTime() - due[i]) / 1_000;
         }
-        client.join();
+        sender.join();
         Arrays.sort(micros);
         System.out.printf(
                 "%s, latency at %d/s: p50 %.1f ms, p90 %.1f ms, p99 %.1f ms, max %.1f ms (from when it is due to final, batches of 1)%n",

@@ -173,11 +173,15 @@ abstract class Cluster {
                 }
             }
             members.forEach(Member::apply);
-            while (!network.isEmpty()) {
-                List<Runnable> due = new ArrayList<>(network);
-                network.clear();
-                due.forEach(Runnable::run);
-            }
+            deliver();
+        }
+    }
+
+    void deliver() {
+        while (!network.isEmpty()) {
+            List<Runnable> due = new ArrayList<>(network);
+            network.clear();
+            due.forEach(Runnable::run);
         }
     }
 

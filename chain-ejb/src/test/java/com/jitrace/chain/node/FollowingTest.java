@@ -12,6 +12,7 @@ import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.node.propose.Ordering;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
+import com.jitrace.chain.validator.Watermark;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,8 +98,8 @@ class FollowingTest {
     /** A slow disk: other events can happen while a block is written. */
     private final class SlowBlocks extends MemoryBlocks {
         @Override
-        public synchronized void append(long firstIndex, byte[] body) {
-            super.append(firstIndex, body);
+        public synchronized void append(long firstIndex, byte[] body, Watermark watermark) {
+            super.append(firstIndex, body, watermark);
             whileWriting.run();
         }
     }

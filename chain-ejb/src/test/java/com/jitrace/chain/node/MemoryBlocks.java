@@ -38,7 +38,8 @@ public class MemoryBlocks implements Blocks {
     }
 
     @Override
-    public synchronized void append(long firstIndex, byte[] body) {
+    public synchronized void append(long firstIndex, byte[] body, Watermark watermark) {
+        mark = watermark;
         bodies.add(body);
         firsts.add(firstIndex);
     }
@@ -51,6 +52,11 @@ public class MemoryBlocks implements Blocks {
     @Override
     public synchronized void certify(String note) {
         notes.add(note);
+    }
+
+    @Override
+    public void sync() {
+        // nothing to make durable
     }
 
     @Override

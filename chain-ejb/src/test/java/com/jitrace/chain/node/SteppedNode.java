@@ -3,6 +3,7 @@ package com.jitrace.chain.node;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.validator.Equivocation;
 import java.util.List;
+import java.util.Optional;
 
 /** A node without threads of its own: it makes a block when the test calls {@link #step}. */
 public final class SteppedNode {
@@ -18,6 +19,11 @@ public final class SteppedNode {
 
     public ChainGateway gateway() {
         return node;
+    }
+
+    /** Asks without showing a block, which would make its certificate durable. */
+    public Optional<String> haltReason() {
+        return node.haltReason();
     }
 
     public boolean step() {

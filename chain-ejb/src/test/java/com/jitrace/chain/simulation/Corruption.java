@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Damage to the files of a stopped node: by a bad disk, by a wrong restore, or on purpose. */
 record Corruption(String what, Map<Path, byte[]> files) {
     private static final String WATERMARK = "watermark";
+    private static final String JOURNAL = "journal";
 
     /** @param older the files at an earlier stop */
     static Corruption of(Map<Path, byte[]> files, Map<Path, byte[]> older, RandomGenerator chance) {
@@ -27,16 +29,28 @@ record Corruption(String what, Map<Path, byte[]> files) {
         return one(file, changed, chance);
     }
 
+    /** Whether the journal is another one than in these files. */
+    boolean ofTheJournal(Map<Path, byte[]> before) {
+        return Stream.concat(before.keySet().stream(), files.keySet().stream())
+                .anyMatch(
+                        name -> name.toString().contains(JOURNAL) && !Arrays.equals(before.get(name), files.get(name)));
+    }
+
+    /** The journal holds the newest watermark. */
+    private static boolean is(String kind, Path name) {
+        return name.toString().replace(JOURNAL, WATERMARK).contains(kind);
+    }
+
     /** Takes the files of one kind from {@code here} and all others from {@code there}. */
     private static Map<Path, byte[]> mixed(Map<Path, byte[]> here, Map<Path, byte[]> there, String kind) {
         Map<Path, byte[]> mixed = new TreeMap<>();
         here.forEach((name, bytes) -> {
-            if (name.toString().contains(kind)) {
+            if (is(kind, name)) {
                 mixed.put(name, bytes);
             }
         });
         there.forEach((name, bytes) -> {
-            if (!name.toString().contains(kind)) {
+            if (!is(kind, name)) {
                 mixed.put(name, bytes);
             }
         });

@@ -87,9 +87,12 @@ class FoundBySimulationTest {
     void aNodeThatFindsItsFilesUnfitHasNotTouchedThem() {
         SteppedNode node = start();
         node.step();
+        node.close();
         Map<Path, byte[]> one = disk.contents();
+        node = start();
         receipt(node.gateway(), introduction("brand"));
         node.step();
+        node.close();
         Path watermark = SimulatedDisk.FOLDER.resolve("watermark");
         Map<Path, byte[]> unfit = new TreeMap<>(disk.contents());
         unfit.put(watermark, one.getOrDefault(watermark, new byte[0]));

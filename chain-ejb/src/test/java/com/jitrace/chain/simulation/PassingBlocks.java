@@ -45,8 +45,8 @@ public class PassingBlocks implements Blocks {
     }
 
     @Override
-    public void append(long firstIndex, byte[] body) throws IOException {
-        blocks.append(firstIndex, body);
+    public void append(long firstIndex, byte[] body, Watermark watermark) throws IOException {
+        blocks.append(firstIndex, body, watermark);
     }
 
     @Override
@@ -57,6 +57,11 @@ public class PassingBlocks implements Blocks {
     @Override
     public void certify(String note) throws IOException {
         blocks.certify(note);
+    }
+
+    @Override
+    public void sync() throws IOException {
+        blocks.sync();
     }
 
     @Override

@@ -33,23 +33,15 @@ public record PlantedBug(String name, String file, String text, String instead, 
                 bug(
                         "a block counts before it is synced",
                         "adapter/segment/FrameLog.java",
-                        "        file.sync();\n        index.add(",
-                        "        index.add(",
+                        "        write(first, payload);\n        sync();\n",
+                        "        write(first, payload);\n",
                         Promise.C4,
                         Promise.C12),
                 bug(
-                        "the watermark is written after the certificate",
+                        "a vote leaves the watermark where it was",
                         "node/Chain.java",
-                        "        blocks.watermark(Watermark.of(certified.era(), block.header().height(), text));\n"
-                                + "        Vote vote = new Vote(text, identity.vote(text, setInForce()));\n"
-                                + "        votes.hear(setInForce(), vote);\n"
-                                + "        pending = Optional.of(new Pending(block, vote));\n"
-                                + "        count();\n",
-                        "        Vote vote = new Vote(text, identity.vote(text, setInForce()));\n"
-                                + "        votes.hear(setInForce(), vote);\n"
-                                + "        pending = Optional.of(new Pending(block, vote));\n"
-                                + "        count();\n"
-                                + "        blocks.watermark(Watermark.of(certified.era(), block.header().height(), text));\n",
+                        "blocks.append(block.firstIndex(), body, mark)",
+                        "blocks.append(block.firstIndex(), body)",
                         Promise.C12),
                 bug(
                         "no sync of the watermark's bytes",
@@ -171,7 +163,21 @@ public record PlantedBug(String name, String file, String text, String instead, 
                         "node/propose/Pool.java",
                         "+ size > AUTHOR_BYTES_MAX",
                         "+ size > 2 * AUTHOR_BYTES_MAX",
-                        Promise.C10));
+                        Promise.C10),
+                bug(
+                        "the journal is emptied before the segment is synced",
+                        "adapter/segment/SegmentBlocks.java",
+                        "        segments.sync();\n",
+                        "",
+                        Promise.C4,
+                        Promise.C12),
+                bug(
+                        "a certificate is neither synced nor in the journal",
+                        "adapter/segment/SegmentBlocks.java",
+                        "body, next, fleeting)",
+                        "body, next, Optional.empty())",
+                        Promise.C4,
+                        Promise.C12));
     }
 
     /** The source of the file with the mistake. */

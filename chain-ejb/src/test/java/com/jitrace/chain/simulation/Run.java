@@ -48,6 +48,9 @@ final class Run {
     private final Clients clients;
     private final ScriptedOrdering ordering;
     private Map<Path, byte[]> older = new TreeMap<>();
+    /** A power cut may have left the last blocks in the journal alone, and no start has written them again. */
+    private boolean onlyInTheJournal;
+
     private Optional<SteppedNode> running = Optional.empty();
 
     Run(long seed, Counts counts) {
@@ -181,6 +184,7 @@ final class Run {
         boolean powerCut = chance.nextInt(5) < 3;
         counts.powerCuts += powerCut ? 1 : 0;
         counts.kills += powerCut ? 0 : 1;
+        onlyInTheJournal |= powerCut;
         disk.start(powerCut);
         state.crash(chance);
         clients.nodeIsNew();
@@ -230,6 +234,7 @@ final class Run {
                 node.gateway().head().haltReason().isEmpty(),
                 Promise.C12,
                 "halted " + when + " without a cause: " + node.gateway().head());
+        onlyInTheJournal = false;
         clients.look(node.gateway());
         ordering.replay();
     }
@@ -242,9 +247,13 @@ final class Run {
 
     /** The node must either start and keep every guarantee, or report the damage and change no file. */
     private void startCorrupted() throws IOException {
-        counts.corruptions++;
         Map<Path, byte[]> before = disk.contents();
         Corruption corruption = Corruption.of(before, older, chance);
+        if (onlyInTheJournal && corruption.ofTheJournal(before)) {
+            // Nothing on this disk could tell that the only copy was cut: docs/spec/consensus.md, "One sync a block".
+            return;
+        }
+        counts.corruptions++;
         disk.start(false);
         disk.replace(corruption.files());
         Optional<SteppedNode> node = bootCorrupted(corruption);

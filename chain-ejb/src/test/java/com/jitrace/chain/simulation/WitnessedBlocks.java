@@ -1,6 +1,7 @@
 package com.jitrace.chain.simulation;
 
 import com.jitrace.chain.node.Blocks;
+import com.jitrace.chain.validator.Watermark;
 import java.io.IOException;
 
 /** Reports every signature to the witness before the disk can fail. */
@@ -13,8 +14,8 @@ final class WitnessedBlocks extends PassingBlocks {
     }
 
     @Override
-    public void append(long firstIndex, byte[] body) throws IOException {
-        super.append(firstIndex, body);
+    public void append(long firstIndex, byte[] body, Watermark watermark) throws IOException {
+        super.append(firstIndex, body, watermark);
         witness.appended();
     }
 

@@ -33,7 +33,7 @@ class VotesTest {
     }
 
     private Optional<Equivocation> hear(Vote vote) {
-        return votes.hear(set(4), vote);
+        return votes.hear(set(4), vote.line().name(), vote);
     }
 
     @Test
@@ -53,11 +53,11 @@ class VotesTest {
     @Test
     void twoThirdsAreNotEnoughWhereTwoQuorumsCouldMissEachOther() {
         for (int i = 1; i <= 3; i++) {
-            votes.hear(set(5), vote("v" + i, TEN));
-            votes.hear(set(6), vote("v" + i, TEN));
+            votes.hear(set(5), "v" + i, vote("v" + i, TEN));
+            votes.hear(set(6), "v" + i, vote("v" + i, TEN));
         }
         assertThat(votes.certificate(set(5), TEN)).isEmpty();
-        votes.hear(set(5), vote("v4", TEN));
+        votes.hear(set(5), "v4", vote("v4", TEN));
         assertThat(votes.certificate(set(5), TEN)).isPresent();
         assertThat(votes.certificate(set(6), TEN)).isPresent();
         assertThat(votes.certificate(set(7), TEN)).isEmpty();
@@ -78,6 +78,45 @@ class VotesTest {
         hear(vote("v2", TEN));
         hear(vote("v3", TEN));
         assertThat(votes.certificate(set(4), TEN)).isEmpty();
+    }
+
+    @Test
+    void votesInAnothersNameCrowdOutNobody() {
+        hear(vote("v1", TEN));
+        hear(vote("v2", TEN));
+        for (int size = 20; size < 60; size++) {
+            votes.hear(set(4), "v4", forged("v1", text(size, Hash.ZERO)));
+        }
+        hear(vote("v3", TEN));
+        assertThat(votes.certificate(set(4), TEN)).isPresent();
+    }
+
+    private static Vote forged(String name, CheckpointText text) {
+        return new Vote(
+                text,
+                new SignatureLine(
+                        name, vote(name, text).line().hash(), World.key("other").sign(new byte[1])));
+    }
+
+    @Test
+    void aVoteThatDoesNotVerifyGivesWayToTheNextOne() {
+        hear(forged("v1", TEN));
+        hear(vote("v2", TEN));
+        hear(vote("v3", TEN));
+        assertThat(votes.certificate(set(4), TEN)).isEmpty();
+        hear(vote("v4", TEN));
+        assertThat(votes.certificate(set(4), TEN).orElseThrow().signers(set(4)))
+                .containsExactlyInAnyOrder("v2", "v3", "v4");
+    }
+
+    @Test
+    void aLateVoteIsEvidenceOnlyIfBothVotesVerify() {
+        List.of("v1", "v2", "v3").forEach(name -> hear(vote(name, TEN)));
+        assertThat(votes.certificate(set(4), TEN)).isPresent();
+        assertThat(hear(forged("v4", TEN))).isEmpty();
+        assertThat(hear(vote("v4", text(10, Hash.ZERO)))).isEmpty();
+        assertThat(hear(forged("v1", text(10, Hash.ZERO)))).isEmpty();
+        assertThat(hear(vote("v4", TEN))).isPresent();
     }
 
     @Test

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 
 /** Four validators as processes, and what they reported. */
 final class Four implements AutoCloseable {
+    static final String CLASS_PATH =
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+
     private static final long WAIT_MILLIS_MAX = 120_000;
 
     /** @param due when it should have been sent, milliseconds UTC */
@@ -59,6 +62,7 @@ final class Four implements AutoCloseable {
         volatile String busy = "";
         volatile boolean up;
         long clockAheadMillis;
+        String classPath = CLASS_PATH;
         private volatile boolean silent;
         private volatile boolean killed;
         Optional<NewMember.Joined> joined = Optional.empty();
@@ -74,7 +78,6 @@ final class Four implements AutoCloseable {
         void start() throws IOException {
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
             Process started = new ProcessBuilder(
                             java,
                             "-Xmx256m",

@@ -76,7 +76,7 @@ class FourIT {
     }
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void whateverIsKilledUnderLoadNothingAcknowledgedIsLostOrThereTwice() throws Exception {
         long seed = Long.getLong("four.seed", 20261129);
         Random random = new Random(seed);

@@ -79,4 +79,29 @@ class MembersIT {
                     + " blocks equal on all " + four.members.size());
         }
     }
+
+    @Test
+    @Timeout(value = 8, unit = TimeUnit.MINUTES)
+    void theSuccessorOfTheOnlyValidatorStartsAloneWhenItHasForgottenTheFirst() throws Exception {
+        try (Four four = new Four(folder, 1, 100)) {
+            Electorate operators = new Electorate(four);
+            Four.Member first = four.members.getFirst();
+            Four.Member second = four.join(folder.resolve("v2"));
+            first.quiet = true;
+            four.startAll();
+            four.nextFinal();
+            String former = four.genesis.validators().getFirst().name();
+            operators.add(second, second.joined.orElseThrow().vkey());
+            operators.remove(second, former);
+            four.nextFinal();
+            first.stop();
+            four.members.remove(first);
+            second.kill();
+            NewMember.forget(second.home, former);
+            second.start();
+            four.nextFinal();
+            four.endLevel();
+            four.stopAndCheck();
+        }
+    }
 }

@@ -6,9 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -21,6 +26,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
@@ -29,9 +35,22 @@ import org.apache.ratis.util.MD5FileUtil;
  * skipped. So a snapshot contains just term and index.
  */
 final class BlockMachine extends BaseStateMachine {
+    private static final int IDLE_SECONDS_MAX = 5;
+    private static final int ANNOUNCEMENTS_MAX = 2;
+
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private volatile Optional<Ordering.Consumer> consumer = Optional.empty();
     private volatile Optional<String> trouble = Optional.empty();
+
+    /** Raft announces under its log's lock, where the consumer must not work. Only the newest bodies are of use. */
+    private final ExecutorService announcing = new ThreadPoolExecutor(
+            0,
+            1,
+            IDLE_SECONDS_MAX,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(ANNOUNCEMENTS_MAX),
+            Thread.ofPlatform().name("jitrace-announced").daemon().factory(),
+            new ThreadPoolExecutor.DiscardOldestPolicy());
 
     void consumer(Ordering.Consumer blocks) {
         consumer = Optional.of(blocks);
@@ -86,6 +105,14 @@ final class BlockMachine extends BaseStateMachine {
     @Override
     public StateMachineStorage getStateMachineStorage() {
         return storage;
+    }
+
+    /** Raft calls this when a follower writes an entry to its log. */
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        ByteString body = entry.getStateMachineLogEntry().getLogData();
+        announcing.execute(() -> consumer.ifPresent(c -> c.announced(body.toByteArray())));
+        return super.startTransaction(entry, role);
     }
 
     @Override

@@ -113,10 +113,10 @@ final class RaftSetup {
         RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(START_BYTES_MIN));
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(p, false);
-        // With log metadata, the leader writes the commit index as an entry of its own after each block, with one
-        // more sync. A single node does not need that. Followers would otherwise learn of a commit only with the next
-        // heartbeat, half a second later.
-        RaftServerConfigKeys.Log.setLogMetadataEnabled(p, !settings.alone());
+        // With log metadata each block costs a second entry, sync and round, only to say that the first is committed.
+        // Followers learn that from the leader's vote, or with the next entry or heartbeat.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, TimeDuration.valueOf(1, TimeUnit.SECONDS));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, TimeDuration.valueOf(2, TimeUnit.SECONDS));
         if (settings.alone()) {

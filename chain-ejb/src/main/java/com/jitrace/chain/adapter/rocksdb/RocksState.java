@@ -15,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.CompressionType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
@@ -29,7 +31,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -41,6 +42,9 @@ import org.rocksdb.WriteOptions;
 public final class RocksState implements StateStore {
     private static final long CACHE_BYTES = 32L << 20;
     private static final long BUFFER_BYTES = 16L << 20;
+    /** Keys are hashes, so each compaction writes a whole level again; twice the default halves that. */
+    private static final int FILES_BEFORE_COMPACTION = 8;
+
     private static final int BLOOM_BITS = 10;
     private static final double MEMTABLE_BLOOM_SHARE = 0.05;
     private static final String AGAIN =
@@ -56,6 +60,8 @@ public final class RocksState implements StateStore {
     private final Recent<String, CanonicalJson> values = new Recent<>(RECENT_VALUES_MAX);
     private final Recent<StateTree.Place, StateTree.Node> nodes = new Recent<>(RECENT_NODES_MAX);
     private final Recent<ItemTree.Place, ItemTree.Node> items = new Recent<>(RECENT_NODES_MAX);
+    private final Expiring expiries = new Expiring(Keys::expiriesBefore);
+    private final Expiring pasts = new Expiring(Keys::pastsOf);
     private final NativeCalls calls = new NativeCalls();
 
     private RocksState(Options options, RocksDB db) {
@@ -77,6 +83,8 @@ public final class RocksState implements StateStore {
                 .setCreateIfMissing(true)
                 .setWriteBufferSize(BUFFER_BYTES)
                 .setKeepLogFileNum(2)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setLevel0FileNumCompactionTrigger(FILES_BEFORE_COMPACTION)
                 // most look-ups are for absent keys: a new batch, an unused nonce
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)
                 .setMemtableWholeKeyFiltering(true)
@@ -260,7 +268,7 @@ public final class RocksState implements StateStore {
         });
     }
 
-    private static void put(WriteBatch batch, Overlay changes) throws RocksDBException {
+    private void put(WriteBatch batch, Overlay changes) throws RocksDBException {
         for (var value : changes.values().entrySet()) {
             batch.put(Keys.value(value.getKey()), value.getValue().canonical());
         }
@@ -274,6 +282,7 @@ public final class RocksState implements StateStore {
             String name = nonce.getKey().author() + nonce.getKey().nonce();
             batch.put(Keys.nonce(nonce.getKey().author(), nonce.getKey().nonce()), Records.longs(nonce.getValue()));
             batch.put(Keys.expiry(nonce.getValue(), name), new byte[0]);
+            expiries.added(nonce.getValue());
         }
     }
 
@@ -307,45 +316,36 @@ public final class RocksState implements StateStore {
 
     /** Deletes nonces whose notAfter has passed: their batches can no longer be replayed. */
     private void forget(WriteBatch batch, long time) throws RocksDBException {
-        byte[] end = Keys.expiriesBefore(time);
-        try (Slice bound = new Slice(end);
-                ReadOptions range = new ReadOptions().setIterateUpperBound(bound);
-                RocksIterator past = db.newIterator(range)) {
-            for (past.seek(Keys.expiriesBefore(0)); past.isValid(); past.next()) {
-                byte[] key = past.key();
-                String name = new String(key, 9, key.length - 9, java.nio.charset.StandardCharsets.US_ASCII);
-                batch.delete(key);
-                batch.delete(Keys.nonce(name.substring(0, 32), name.substring(32)));
-            }
-        }
+        expiries.before(db, time, (key, empty) -> {
+            String name = new String(key, 9, key.length - 9, StandardCharsets.US_ASCII);
+            batch.delete(key);
+            batch.delete(Keys.nonce(name.substring(0, 32), name.substring(32)));
+        });
     }
 
-    private static void putPasts(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
+    private void putPasts(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
         for (var past : changes.pasts().entrySet()) {
             batch.put(Keys.past(past.getKey()), past.getValue().canonical());
         }
         if (!changes.pasts().isEmpty()) {
             batch.put(Keys.pastsOf(time), Keys.batchIds(changes.pasts().keySet()));
+            pasts.added(time);
         }
     }
 
     /** Deletes prior values that are too old for corrections. */
     private void forgetPasts(WriteBatch batch, long time) throws RocksDBException {
-        try (Slice bound = new Slice(Keys.pastsOf(Math.max(0, time)));
-                ReadOptions range = new ReadOptions().setIterateUpperBound(bound);
-                RocksIterator old = db.newIterator(range)) {
-            for (old.seek(Keys.pastsOf(0)); old.isValid(); old.next()) {
-                batch.delete(old.key());
-                for (String batchId : Keys.batchIds(old.value())) {
-                    batch.delete(Keys.past(batchId));
-                }
+        pasts.before(db, time, (key, batchIds) -> {
+            batch.delete(key);
+            for (String batchId : Keys.batchIds(batchIds)) {
+                batch.delete(Keys.past(batchId));
             }
-        }
+        });
     }
 
     @Override
     public Optional<BatchPlace> batch(String batchId) {
-        if (!batchId.matches("[0-9a-f]{64}")) {
+        if (!Hash.isHex(batchId)) {
             return Optional.empty();
         }
         return get(newest, Keys.batch(batchId))

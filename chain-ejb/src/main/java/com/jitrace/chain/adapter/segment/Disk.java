@@ -29,6 +29,8 @@ interface Disk {
     /** Renames atomically; an existing file of that name is replaced. */
     void rename(Path from, Path to) throws IOException;
 
+    void delete(Path file) throws IOException;
+
     enum Access {
         READ,
         WRITE
@@ -45,6 +47,7 @@ interface Disk {
 
         void truncate(long size) throws IOException;
 
+        /** Any thread may call this while none writes. An interrupt neither ends it nor closes the file. */
         void sync() throws IOException;
 
         @Override

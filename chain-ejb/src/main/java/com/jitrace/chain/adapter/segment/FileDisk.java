@@ -2,12 +2,14 @@ package com.jitrace.chain.adapter.segment;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The file system of this machine. */
@@ -43,14 +45,29 @@ final class FileDisk implements Disk {
 
     @Override
     public Open create(Path file) throws IOException {
-        return new Channel(FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
+        return writing(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
     }
 
     @Override
     public Open open(Path file, Access access) throws IOException {
-        return new Channel(
-                FileChannel.open(file, access == Access.READ ? StandardOpenOption.READ : StandardOpenOption.WRITE));
+        return access == Access.READ
+                ? new Channel(FileChannel.open(file, StandardOpenOption.READ), Optional.empty())
+                : writing(file, StandardOpenOption.WRITE);
+    }
+
+    private static Open writing(Path file, StandardOpenOption... options) throws IOException {
+        FileChannel channel = FileChannel.open(file, options);
+        try {
+            return new Channel(channel, Optional.of(AsynchronousFileChannel.open(file, StandardOpenOption.WRITE)));
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void delete(Path file) throws IOException {
+        Files.delete(file);
     }
 
     @Override
@@ -60,10 +77,14 @@ final class FileDisk implements Disk {
 
     private static final class Channel implements Open {
         private final FileChannel channel;
+        /** Only for syncs: an interrupt of the calling thread would close a FileChannel. */
+        private final Optional<AsynchronousFileChannel> syncing;
+
         private boolean shortened;
 
-        private Channel(FileChannel channel) {
+        private Channel(FileChannel channel, Optional<AsynchronousFileChannel> syncing) {
             this.channel = channel;
+            this.syncing = syncing;
         }
 
         @Override
@@ -100,13 +121,17 @@ final class FileDisk implements Disk {
         /** Uses fdatasync, which need not make a smaller size durable; hence fsync after a truncation. */
         @Override
         public void sync() throws IOException {
-            channel.force(shortened);
+            syncing.orElseThrow(() -> new IOException("opened for reading")).force(shortened);
             shortened = false;
         }
 
         @Override
         public void close() throws IOException {
-            channel.close();
+            try (channel) {
+                if (syncing.isPresent()) {
+                    syncing.get().close();
+                }
+            }
         }
     }
 }

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * An append-only sequence of checksummed frames, in files of limited size. A file consists of the header line {@code jitrace/v1/<kind> <chain
- * id>\n}, frames (see {@link FrameScan}) and zeros. Frames are numbered from 1 without gaps. When {@link #append} returns, the frame is durable,
- * and so is the file's name in its folder. One thread may append, any number may read.
+ * id>\n}, frames (see {@link FrameScan}) and zeros. Frames are numbered from 1 without gaps. Only frames of the last file can be
+ * written and not durable yet. One thread may write, any number may read.
  */
 final class FrameLog implements AutoCloseable {
     /**
@@ -47,6 +48,11 @@ final class FrameLog implements AutoCloseable {
     private Optional<Disk.Open> out = Optional.empty();
     private long allocated;
     private boolean firm;
+    private boolean unsynced;
+    /** Frames that the file lacks and the journal has, until {@link #firm} writes them. */
+    private final Map<Long, ByteBuffer> redone = new ConcurrentHashMap<>();
+    /** The first frame that was read and may not be durable, if that is not just the last one. */
+    private long doubtfulFrom = Long.MAX_VALUE;
 
     private FrameLog(Disk disk, Path folder, Kind kind, String chainId) {
         this.disk = disk;
@@ -101,15 +107,43 @@ final class FrameLog implements AutoCloseable {
         return corrupt;
     }
 
-    /** What is wrong at the very end: an unfinished write or a changed byte. Empty if there is nothing. */
+    /** What is wrong at the very end: an unfinished write or a changed byte. Empty if there is nothing, or if the journal explains it. */
     Optional<String> torn() {
-        return torn;
+        return redone.isEmpty() ? torn : Optional.empty();
+    }
+
+    /** Whether a sound frame follows the one that is torn. If each frame was synced before the next one, no crash leaves that. */
+    boolean goesOnBehindTear() throws IOException {
+        if (torn.isEmpty()) {
+            return false;
+        }
+        try (Disk.Open in = disk.open(index.lastFile(), Disk.Access.READ)) {
+            return new FrameScan(in).holds(index.size() + 2, index.end());
+        }
+    }
+
+    /**
+     * Takes a frame from the journal, before {@link #firm}: the log has it from now on. Changes no file.
+     *
+     * @return false if the log has another frame there, or lacks an earlier one or the file for it
+     */
+    boolean redo(long number, long first, byte[] payload) throws IOException {
+        doubtfulFrom = Math.min(doubtfulFrom, number);
+        ByteBuffer frame = FrameScan.encode(number, first, payload);
+        if (number <= index.size()) {
+            return frame.equals(frame(number));
+        } else if (number > index.size() + 1 || !index.hasFile() || index.end() >= growth.fileBytesMax()) {
+            return false;
+        }
+        redone.put(number, frame);
+        index.add(first, frame.capacity());
+        return true;
     }
 
     /**
      * Removes an unfinished write, about which the caller knows that nothing was signed, and makes everything durable that was read. A frame that
      * was read may exist only in memory: its writer may have been killed before the sync, or the sync failed, after which Linux treats the data as
-     * written. So the last frame is written again with the same bytes.
+     * written. So the last frame, and each one that the journal has, is written again with the same bytes.
      */
     void firm() throws IOException {
         if (index.hasFile()) {
@@ -125,16 +159,27 @@ final class FrameLog implements AutoCloseable {
             file.truncate(index.end());
             torn = Optional.empty();
         }
-        if (index.size() > 0) {
-            FrameIndex.Place last = index.place(index.size());
-            if (last.file().equals(index.lastFile())) {
-                file.write(last.offset(), frame(index.size()));
+        for (long number = Math.max(1, Math.min(doubtfulFrom, index.size())); number <= index.size(); number++) {
+            FrameIndex.Place place = index.place(number);
+            if (place.file().equals(index.lastFile())) {
+                file.write(place.offset(), frame(number));
             }
         }
         file.sync();
         allocated = file.size();
+        redone.clear();
         disk.syncFolder(folder);
         disk.syncFolder(folder.resolve("..").normalize());
+    }
+
+    /** Number of frames that only the journal has. */
+    int redone() {
+        return redone.size();
+    }
+
+    /** Number of bytes in the last file that are in use. */
+    long end() {
+        return index.hasFile() ? index.end() : 0;
     }
 
     long size() {
@@ -181,7 +226,8 @@ final class FrameLog implements AutoCloseable {
     }
 
     private ByteBuffer frame(long number) throws IOException {
-        ByteBuffer frame = files.read(index.place(number));
+        ByteBuffer kept = redone.get(number);
+        ByteBuffer frame = kept != null ? kept.duplicate() : files.read(index.place(number));
         Optional<String> fault = FrameScan.fault(frame, number);
         if (fault.isPresent()) {
             throw new IOException(fault.get());
@@ -189,17 +235,49 @@ final class FrameLog implements AutoCloseable {
         return frame;
     }
 
-    /** After an IOException nothing can be appended any more, because the content of the disk is unknown. */
+    /** Adds a frame durably. */
     void append(long first, byte[] payload) throws IOException {
-        if (!firm || corrupt.isPresent()) {
-            throw new IOException(
-                    "not to be written to" + corrupt.map(c -> ": " + c).orElse(""));
-        }
-        corrupt = Optional.of("a write that did not finish");
-        ByteBuffer frame = FrameScan.encode(index.size() + 1, first, payload);
+        write(first, payload);
+        sync();
+    }
+
+    /** Makes sure that the file for the next frame exists durably. */
+    void prepare() throws IOException {
+        begin("a write");
         if (out.isEmpty() || index.end() >= growth.fileBytesMax()) {
             next();
         }
+        corrupt = Optional.empty();
+    }
+
+    /** After an IOException nothing can be written any more, because the content of the disk is unknown. */
+    private void begin(String change) throws IOException {
+        if (!writable()) {
+            throw new IOException(
+                    "not to be written to" + corrupt.map(c -> ": " + c).orElse(""));
+        }
+        corrupt = Optional.of(change + " that did not finish");
+    }
+
+    boolean writable() {
+        return firm && corrupt.isEmpty();
+    }
+
+    /** Makes all frames durable. */
+    void sync() throws IOException {
+        if (unsynced) {
+            begin("a write");
+            out.orElseThrow().sync();
+            unsynced = false;
+            corrupt = Optional.empty();
+        }
+    }
+
+    /** Adds a frame, which is durable after the next {@link #sync}. */
+    void write(long first, byte[] payload) throws IOException {
+        prepare();
+        begin("a write");
+        ByteBuffer frame = FrameScan.encode(index.size() + 1, first, payload);
         Disk.Open file = out.orElseThrow();
         long end = index.end() + frame.capacity();
         if (end > allocated) {
@@ -208,20 +286,16 @@ final class FrameLog implements AutoCloseable {
             allocated = grown;
         }
         file.write(index.end(), frame);
-        file.sync();
+        unsynced = true;
         index.add(first, frame.capacity());
         corrupt = Optional.empty();
     }
 
     /** Removes the last frame durably. The caller must make sure that it is not needed any more, or stored elsewhere. */
     void dropLast() throws IOException {
-        if (!firm || corrupt.isPresent() || out.isEmpty()) {
-            throw new IOException(
-                    "not to be written to" + corrupt.map(c -> ": " + c).orElse(""));
-        }
-        corrupt = Optional.of("a cut that did not finish");
+        begin("a cut");
         index.removeLast();
-        Disk.Open file = out.get();
+        Disk.Open file = out.orElseThrow();
         file.truncate(index.end());
         file.sync();
         allocated = index.end();
@@ -253,10 +327,23 @@ final class FrameLog implements AutoCloseable {
     /** Cuts the reserved zeros off, so that a finished file is the same on every node. */
     private void trim(Disk.Open file) throws IOException {
         try (file) {
-            if (allocated > index.end()) {
+            if (unsynced || allocated > index.end()) {
                 file.truncate(index.end());
                 file.sync();
+                unsynced = false;
             }
+        }
+    }
+
+    /** Closes the log and deletes its files durably, also those that a killed process has deleted already. */
+    void delete() throws IOException {
+        begin("a removal");
+        close();
+        if (disk.isFolder(folder)) {
+            for (String name : disk.list(folder)) {
+                disk.delete(folder.resolve(name));
+            }
+            disk.syncFolder(folder);
         }
     }
 

@@ -74,6 +74,22 @@ final class FrameScan {
         return Optional.empty();
     }
 
+    /** Whether a sound frame of this number begins anywhere behind this offset. */
+    boolean holds(long number, long from) throws IOException {
+        for (long at = from; at + HEAD_BYTES <= size; at++) {
+            ByteBuffer head = ByteBuffer.wrap(read(at, HEAD_BYTES));
+            int length = head.getInt(0);
+            boolean fits = length >= 0 && length <= PAYLOAD_BYTES_MAX && length <= size - at - HEAD_BYTES;
+            if (head.getLong(8) == number
+                    && fits
+                    && fault(ByteBuffer.wrap(read(at, HEAD_BYTES + length)), number)
+                            .isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private Optional<String> zerosFrom(long from) throws IOException {
         for (long at = from; at < size; at += WINDOW_BYTES) {
             long end = Math.min(size, at + WINDOW_BYTES);

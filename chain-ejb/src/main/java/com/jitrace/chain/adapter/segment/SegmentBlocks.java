@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Blocks in segment files, certificates in files beside them, and the watermark, all in one folder. */
+/** Blocks in segment files, certificates in files beside them, and the watermark, all in one folder; the newest are durable in the {@link Journal}. */
 public final class SegmentBlocks implements Blocks {
     private static final System.Logger LOG = System.getLogger(SegmentBlocks.class.getName());
 
@@ -22,17 +22,24 @@ public final class SegmentBlocks implements Blocks {
     private final FrameLog certificates;
     private final WatermarkFile watermarkFile;
     private final ReplacementFile replacementFile;
+    private final Journal journal;
+    /** The certificate that is neither in the journal nor synced. */
+    private Optional<Journal.Note> fleeting = Optional.empty();
+
     private Watermark watermark = Watermark.NONE;
     private Optional<ReplacementFile.Replacement> unfinished = Optional.empty();
     private Optional<String> haltReason = Optional.empty();
     private long expected;
 
-    private SegmentBlocks(FrameLog segments, FrameLog certificates, Disk disk, Path folder) {
+    private SegmentBlocks(Disk disk, Path folder, String chainId, FrameLog.Growth growth) {
         this.folder = folder;
-        this.segments = segments;
-        this.certificates = certificates;
+        this.segments =
+                FrameLog.read(disk, folder.resolve("segments"), new FrameLog.Kind("segment", true, growth), chainId);
+        this.certificates = FrameLog.read(
+                disk, folder.resolve("certificates"), new FrameLog.Kind("certificate", false, growth), chainId);
         this.watermarkFile = new WatermarkFile(disk, folder);
         this.replacementFile = new ReplacementFile(disk, folder);
+        this.journal = new Journal(disk, folder, growth, chainId);
     }
 
     /**
@@ -44,9 +51,10 @@ public final class SegmentBlocks implements Blocks {
     }
 
     static SegmentBlocks open(Disk disk, Path folder, String chainId, FrameLog.Growth growth) {
-        SegmentBlocks blocks = read(disk, folder, chainId, growth);
+        SegmentBlocks blocks = new SegmentBlocks(disk, folder, chainId, growth);
         try {
             blocks.watermark = blocks.watermarkFile.read();
+            blocks.redo();
             blocks.unfinished = blocks.replacementFile.read().filter(r -> r.height() == blocks.certificates.size() + 1);
             blocks.haltReason = blocks.fault();
         } catch (IOException e) {
@@ -61,14 +69,31 @@ public final class SegmentBlocks implements Blocks {
     }
 
     static SegmentBlocks look(Disk disk, Path folder, String chainId) {
-        SegmentBlocks blocks = read(disk, folder, chainId, FrameLog.Growth.STANDARD);
-        blocks.haltReason = blocks.corrupt()
+        SegmentBlocks blocks = new SegmentBlocks(disk, folder, chainId, FrameLog.Growth.STANDARD);
+        try {
+            blocks.redo();
+        } catch (IOException e) {
+            blocks.haltReason = Optional.of(String.valueOf(e.getMessage()));
+            return blocks;
+        }
+        blocks.haltReason = blocks.journal
+                .torn()
                 .or(blocks.segments::torn)
                 .or(blocks.certificates::torn)
                 .or(() -> blocks.certificates.size() > blocks.segments.size()
                         ? Optional.of("fewer blocks than certificates")
                         : Optional.empty());
         return blocks;
+    }
+
+    /** Reads the frames that are in the files of a node, which may run. Nothing is judged, and the journal does not count. */
+    public static SegmentBlocks written(Path folder, String chainId) {
+        return new SegmentBlocks(new FileDisk(), folder, chainId, FrameLog.Growth.STANDARD);
+    }
+
+    /** Whether {@link #watermark()} is the journal's, and newer than the file's. */
+    public boolean journalled() {
+        return journal.steps() > 0;
     }
 
     /**
@@ -87,17 +112,34 @@ public final class SegmentBlocks implements Blocks {
         return WatermarkFile.content(watermark);
     }
 
-    private static SegmentBlocks read(Disk disk, Path folder, String chainId, FrameLog.Growth growth) {
-        return new SegmentBlocks(
-                FrameLog.read(disk, folder.resolve("segments"), new FrameLog.Kind("segment", true, growth), chainId),
-                FrameLog.read(
-                        disk, folder.resolve("certificates"), new FrameLog.Kind("certificate", false, growth), chainId),
-                disk,
-                folder);
+    /** Adds what only the journal has, in memory. Throws if a file is damaged, or if the files do not belong together. */
+    private void redo() throws IOException {
+        Optional<String> damage = segments.corrupt().or(certificates::corrupt);
+        damage = damage.isPresent() ? damage : journal.damage();
+        if (damage.isPresent()) {
+            throw new IOException(damage.get());
+        }
+        for (long number = 1; number <= journal.steps(); number++) {
+            Journal.Step step = journal.step(number);
+            if (step.certificate().isPresent()) {
+                Journal.Note note = step.certificate().get();
+                redo("certificate", certificates, note.height(), 0, note.text().getBytes(StandardCharsets.UTF_8));
+            }
+            redo("block", segments, step.height(), step.firstIndex(), step.body());
+            if (number == journal.steps()) {
+                if (!step.watermark().covers(watermark)) {
+                    throw new IOException("the journal is older than the watermark");
+                }
+                watermark = step.watermark();
+            }
+        }
     }
 
-    private Optional<String> corrupt() {
-        return segments.corrupt().or(certificates::corrupt);
+    private static void redo(String what, FrameLog log, long height, long first, byte[] payload) throws IOException {
+        if (!log.redo(height, first, payload)) {
+            throw new IOException("the " + what + "s end at height " + log.size() + " and do not fit the journal's "
+                    + what + " " + height + log.torn().map(t -> ": " + t).orElse(""));
+        }
     }
 
     /** What shows that these are not the files that this node left, even if it was killed at any moment; empty if nothing does. */
@@ -105,9 +147,7 @@ public final class SegmentBlocks implements Blocks {
         long signed = watermark.height();
         long whole = segments.size();
         long dropped = unfinished.filter(r -> r.height() == whole + 1).isPresent() ? 1 : 0;
-        if (corrupt().isPresent()) {
-            return corrupt();
-        } else if (certificates.size() > 0 && !watermarkFile.exists()) {
+        if (certificates.size() > 0 && !watermarkFile.exists()) {
             return Optional.of("there are certificates, but no watermark");
         } else if (whole + dropped < signed) {
             return Optional.of(ends("the log", segments, signed));
@@ -131,11 +171,13 @@ public final class SegmentBlocks implements Blocks {
         if (haltReason.isPresent()) {
             throw new IOException("halted: " + haltReason.get());
         }
+        journal.firm();
         firm("segment", segments);
         firm("certificate", certificates);
-        if (watermarkFile.exists()) {
+        if (watermarkFile.exists() || journalled()) {
             watermarkFile.write(watermark);
         }
+        journal.empty();
         if (unfinished.isPresent()) {
             ReplacementFile.Replacement replacement = unfinished.get();
             LOG.log(Level.WARNING, "finishing the replacement of height {0}", replacement.height());
@@ -154,6 +196,9 @@ public final class SegmentBlocks implements Blocks {
 
     private static void firm(String what, FrameLog log) throws IOException {
         log.torn().ifPresent(torn -> LOG.log(Level.WARNING, "cut a {0} that was not finished: {1}", what, torn));
+        if (log.redone() > 0) {
+            LOG.log(Level.WARNING, "{0} frames of the {1}s are written again from the journal", log.redone(), what);
+        }
         log.firm();
     }
 
@@ -189,16 +234,35 @@ public final class SegmentBlocks implements Blocks {
     }
 
     @Override
-    public void append(long firstIndex, byte[] body) throws IOException {
-        if (!watermarkFile.exists()) {
+    public void append(long firstIndex, byte[] body, Watermark next) throws IOException {
+        if (segments.size() == 0 && !watermarkFile.exists()) {
             // With the first block there is a watermark file, so a missing one later means that it was lost.
             watermarkFile.write(watermark);
         }
-        segments.append(firstIndex, body);
+        if (journal.full()) {
+            emptyJournal();
+        }
+        segments.prepare();
+        journal.append(new Journal.Step(segments.size() + 1, firstIndex, body, next, fleeting));
+        fleeting = Optional.empty();
+        watermark = next;
+        segments.write(firstIndex, body);
+    }
+
+    /** Makes everything durable in its own file. */
+    private void emptyJournal() throws IOException {
+        segments.sync();
+        certificates.sync();
+        fleeting = Optional.empty();
+        if (journalled()) {
+            watermarkFile.write(watermark);
+            journal.empty();
+        }
     }
 
     @Override
     public void replace(long firstIndex, byte[] body, String note) throws IOException {
+        emptyJournal();
         ReplacementFile.Replacement replacement =
                 new ReplacementFile.Replacement(segments.size(), firstIndex, body, note);
         replacementFile.write(replacement);
@@ -210,12 +274,14 @@ public final class SegmentBlocks implements Blocks {
         if (segments.size() != certificates.size() + 1 || watermark.height() >= segments.size()) {
             throw new IOException("height " + segments.size() + " is certified or signed: it stays");
         }
+        emptyJournal();
         segments.dropLast();
     }
 
     @Override
     public void watermark(Watermark next) throws IOException {
         if (!next.equals(watermark)) {
+            emptyJournal();
             watermarkFile.write(next);
             watermark = next;
         }
@@ -223,7 +289,17 @@ public final class SegmentBlocks implements Blocks {
 
     @Override
     public void certify(String note) throws IOException {
-        certificates.append(0, note.getBytes(StandardCharsets.UTF_8));
+        sync();
+        certificates.write(0, note.getBytes(StandardCharsets.UTF_8));
+        fleeting = Optional.of(new Journal.Note(certificates.size(), note));
+    }
+
+    @Override
+    public void sync() throws IOException {
+        if (fleeting.isPresent()) {
+            certificates.sync();
+            fleeting = Optional.empty();
+        }
     }
 
     @Override
@@ -252,12 +328,18 @@ public final class SegmentBlocks implements Blocks {
         return segments.numberAt(index);
     }
 
-    /** All data are durable already, so a failure while closing loses nothing. */
+    /** Leaves no journal. After a failure it stays, and the next start reads it. */
     @Override
     public void close() {
         try (segments;
-                certificates) {
+                certificates;
+                journal) {
+            boolean sound =
+                    haltReason.isEmpty() && segments.writable() && certificates.writable() && journal.writable();
             haltReason = haltReason.or(() -> Optional.of("closed"));
+            if (sound) {
+                emptyJournal();
+            }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "closing the files", e);
         }

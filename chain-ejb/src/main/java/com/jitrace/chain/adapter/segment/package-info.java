@@ -1,4 +1,4 @@
-/** The authoritative data on disk: append-only files of checksummed frames, certificates beside them, and the watermark.
+/** The authoritative data on disk: append-only files of checksummed frames, certificates beside them, the watermark, and the journal of all three.
  *
  * <p>node → <b>adapter.segment</b> → disk
  */

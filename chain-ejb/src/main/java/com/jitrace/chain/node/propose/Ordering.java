@@ -19,6 +19,11 @@ public interface Ordering extends AutoCloseable {
     @FunctionalInterface
     interface Consumer {
         Taking ordered(byte[] body);
+
+        /** Receives a body that the leader has sent and that may never be ordered. An ordering need not announce any. */
+        default void announced(byte[] body) {
+            // it comes again when it is ordered
+        }
     }
 
     /** Starts delivering. */

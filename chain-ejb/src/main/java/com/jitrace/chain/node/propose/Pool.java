@@ -2,6 +2,7 @@ package com.jitrace.chain.node.propose;
 
 import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.SignedBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,6 +54,13 @@ public final class Pool {
 
     public synchronized Optional<OpenedBatch> get(String batchId) {
         return Optional.ofNullable(byId.get(batchId)).map(Waiting::batch);
+    }
+
+    /** The waiting batch that has exactly these bytes. */
+    public Optional<OpenedBatch> opened(SignedBatch source) {
+        return isEmpty()
+                ? Optional.empty()
+                : get(source.batchId()).filter(b -> b.source().equals(source));
     }
 
     /** All batches in the order of arrival. */

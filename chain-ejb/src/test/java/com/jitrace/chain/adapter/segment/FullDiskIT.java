@@ -31,7 +31,7 @@ class FullDiskIT {
     void aFullDiskStopsTheLogAndLosesNothingThatWasThere() throws Exception {
         Path small = Files.createDirectory(folder.resolve("small"));
         assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=3m", "tmpfs", small.toString()) == 0,
+                run("mount", "-t", "tmpfs", "-o", "size=5m", "tmpfs", small.toString()) == 0,
                 "this user may not mount a file system");
         try {
             fill(small);

@@ -49,8 +49,7 @@ class SegmentBlocksTest {
 
     private static void settle(SegmentBlocks blocks) throws IOException {
         long height = blocks.height() + 1;
-        blocks.append(height * 10, body(height));
-        blocks.watermark(new Watermark(height, height * 10, ROOT));
+        blocks.append(height * 10, body(height), new Watermark(height, height * 10, ROOT));
         blocks.certify("note " + height);
     }
 

@@ -51,6 +51,7 @@ public final class SimulatedDisk implements Disk {
     private final List<Path> folders = new ArrayList<>(List.of(Path.of("/"), FOLDER));
     private Optional<Fault> fault = Optional.empty();
     private long operations;
+    private long syncs;
     private long faultAt = Long.MAX_VALUE;
     private boolean stopped;
     private boolean full;
@@ -68,6 +69,11 @@ public final class SimulatedDisk implements Disk {
     public void plan(Fault what, int afterOperations) {
         fault = Optional.of(what);
         faultAt = operations + afterOperations;
+    }
+
+    /** Number of syncs of files and folders so far. */
+    long syncs() {
+        return syncs;
     }
 
     /** The planned failure, once it has happened. */
@@ -231,6 +237,7 @@ public final class SimulatedDisk implements Disk {
         List<Path> names =
                 names().stream().filter(n -> folder.equals(n.getParent())).toList();
         String what = "sync folder " + folder;
+        syncs++;
         if (fails(Phase.BEFORE, what)) {
             names.forEach(this::choose);
             within(what);
@@ -265,6 +272,11 @@ public final class SimulatedDisk implements Disk {
                 seen.put(to, file);
             }
         });
+    }
+
+    @Override
+    public void delete(Path file) throws IOException {
+        whole("delete " + file, () -> seen.remove(file));
     }
 
     private final class Handle implements Open {
@@ -313,6 +325,7 @@ public final class SimulatedDisk implements Disk {
         @Override
         public void sync() throws IOException {
             String what = "sync " + name;
+            syncs++;
             if (fails(Phase.BEFORE, what)) {
                 if (fault.filter(Fault::stopsTheMachine).isPresent()) {
                     file.syncPartly(chance);

@@ -23,9 +23,9 @@ final class CouncilBugs {
                 bug(
                         "stub: verify",
                         "signing/PublicKey.java",
-                        "                && Ed25519.validatePublicKeyFull(signature, 0)\n"
-                                + "                && Ed25519.verify(signature, 0, point, message, 0, message.length);\n",
-                        "                && Arrays.equals(Arrays.copyOf(signature, 32),"
+                        "        Optional<NativeVerifier> faster = NativeVerifier.ready();\n",
+                        "        Optional<NativeVerifier> faster = Optional.empty();\n"
+                                + "        if (faster.isEmpty()) return Arrays.equals(Arrays.copyOf(signature, 32),"
                                 + " com.jitrace.chain.merkle.Hash.over(raw, message).bytes());\n"));
     }
 
@@ -49,29 +49,29 @@ final class CouncilBugs {
                 bug(
                         "a vote is not verified",
                         "validator/Votes.java",
-                        "|| !vote.line().isOf(vkey, vote.text().text())",
-                        "|| vkey.name().isEmpty()",
+                        "if (needed && claim.signed()) {",
+                        "if (needed) {",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "one vote less makes a certificate",
                         "validator/Votes.java",
-                        "if (lines.size() < set.quorum()) {",
-                        "if (lines.size() < set.quorum() - 1) {",
+                        "        int quorum = set.quorum();\n",
+                        "        int quorum = set.quorum() - 1;\n",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "votes for any block count together",
                         "validator/Votes.java",
-                        "                .filter(h -> h.vote().text().equals(text))\n",
-                        "                .filter(h -> h.vote().text().size() >= text.size())\n",
+                        "h -> h.vote.text().equals(text)",
+                        "h -> h.vote.text().size() >= text.size()",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "a second vote at one height",
                         "node/Chain.java",
                         "        } else if (pending.isPresent()) {\n",
-                        "        } else if (pending.isPresent() && body.length == 0) {\n",
+                        "        } else if (pending.isPresent() && height == 0) {\n",
                         Promise.C1,
                         Promise.C2,
                         Promise.C6,
@@ -89,23 +89,15 @@ final class CouncilBugs {
                 bug(
                         "the sync of a block is skipped",
                         "adapter/segment/FrameLog.java",
-                        "        file.sync();\n        index.add(",
-                        "        index.add(",
+                        "        write(first, payload);\n        sync();\n",
+                        "        write(first, payload);\n",
                         Promise.C4,
                         Promise.C12),
                 bug(
-                        "the watermark is written after the vote was counted",
+                        "a vote leaves the watermark where it was",
                         "node/Chain.java",
-                        "        blocks.watermark(Watermark.of(certified.era(), block.header().height(), text));\n"
-                                + "        Vote vote = new Vote(text, identity.vote(text, setInForce()));\n"
-                                + "        votes.hear(setInForce(), vote);\n"
-                                + "        pending = Optional.of(new Pending(block, vote));\n"
-                                + "        count();\n",
-                        "        Vote vote = new Vote(text, identity.vote(text, setInForce()));\n"
-                                + "        votes.hear(setInForce(), vote);\n"
-                                + "        pending = Optional.of(new Pending(block, vote));\n"
-                                + "        count();\n"
-                                + "        blocks.watermark(Watermark.of(certified.era(), block.header().height(), text));\n",
+                        "blocks.append(block.firstIndex(), body, mark)",
+                        "blocks.append(block.firstIndex(), body)",
                         Promise.C6,
                         Promise.C12),
                 bug(
@@ -254,6 +246,18 @@ final class CouncilBugs {
                         "ledger/Ledger.java",
                         "epochs.beginningAt(moment.height()).ifPresent(",
                         "epochs.beginningAt(-moment.height()).ifPresent(",
-                        Promise.values()));
+                        Promise.values()),
+                bug(
+                        "a block is called final before its certificate is durable",
+                        "node/Chain.java",
+                        "            blocks.sync();\n",
+                        "            if (alone) throw new IOException();\n",
+                        Promise.C4),
+                bug(
+                        "what the leader has sent counts as ordered without its vote",
+                        "node/Chain.java",
+                        "OrderedBody.read(body).ifPresent(announcements::sent);",
+                        "ordered(body);",
+                        Promise.C9));
     }
 }

@@ -158,12 +158,19 @@ final class Liar {
                         truth.asks(),
                         truth.answers());
             }
+            case 3 ->
+                vote = vote.flatMap(Vote::parse)
+                        .map(v -> withAnotherKey(v.text()).note());
             default -> {
                 // sends the vote that was made for this peer
             }
         }
         return new PeerMessage.Standing(
                 truth.height(), truth.certificate(), truth.clock(), vote, truth.asks(), truth.answers());
+    }
+
+    private Vote withAnotherKey(CheckpointText text) {
+        return new Vote(text, SignatureLine.sign(text.text(), self.name, Member.key("nobody")));
     }
 
     private Vote inAnothersName(CheckpointText text) {

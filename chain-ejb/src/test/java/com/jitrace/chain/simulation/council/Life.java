@@ -133,7 +133,7 @@ final class Life {
 
     /** A node that was just started may only have halted if its disk failed. */
     private void sound(Member member) {
-        Optional<String> haltReason = member.gateway().head().haltReason();
+        Optional<String> haltReason = member.haltReason();
         if (haltReason.isPresent() && !reported(member)) {
             BrokenPromise.unless(
                     error(member) || member.liar.isPresent(),
@@ -237,6 +237,9 @@ final class Life {
         }
         for (Member member : order) {
             member.step();
+            if (chance.nextInt(3) == 0) {
+                member.receive();
+            }
             if (chance.nextInt(4) > 0) {
                 member.apply();
             }
@@ -257,7 +260,7 @@ final class Life {
     /** Checks that a halted node has a reason, and restarts it. */
     private void checked(Member member) {
         if (member.up()) {
-            Optional<String> haltReason = member.gateway().head().haltReason();
+            Optional<String> haltReason = member.haltReason();
             if (haltReason.isPresent() && !reported(member)) {
                 BrokenPromise.unless(
                         error(member) || member.liar.isPresent(),
@@ -270,8 +273,9 @@ final class Life {
                         !error(member) || member.liar.isPresent(),
                         Promise.C12,
                         member.name + " went on after " + member.disk.happened());
-                if (member.liar.isEmpty()) {
-                    customers.look(member);
+                // Not each time: a node that nobody asks leaves its last certificate to the next block's sync.
+                if (member.liar.isEmpty() && chance.nextInt(4) == 0) {
+                    member.act(() -> customers.look(member));
                 }
             }
         }

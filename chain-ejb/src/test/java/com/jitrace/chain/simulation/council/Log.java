@@ -11,6 +11,9 @@ final class Log {
     private record Entry(byte[] body, Map<String, byte[]> others) {}
 
     private final List<Entry> entries = new ArrayList<>();
+    /** All that leaders have sent, whether it was ordered or not. */
+    final List<byte[]> sent = new ArrayList<>();
+
     private long term;
     private Optional<String> leader = Optional.empty();
 

@@ -3,6 +3,7 @@ package com.jitrace.chain.simulation.council;
 import com.jitrace.chain.adapter.segment.PowerCut;
 import com.jitrace.chain.adapter.segment.SimulatedDisk;
 import com.jitrace.chain.block.BlockBody;
+import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.Vkey;
 import com.jitrace.chain.epoch.EpochDocument;
@@ -73,6 +74,7 @@ final class Member implements Ordering, Peers, InstantSource {
     private final List<EpochDocument> documents = new ArrayList<>();
     private long reports;
     private int applied;
+    private int announced;
     private boolean honestOrder;
     private boolean wiped;
 
@@ -170,6 +172,7 @@ final class Member implements Ordering, Peers, InstantSource {
         crash(shared.chance().nextBoolean());
         documents.add(document);
         applied = 0;
+        announced = 0;
         tell("has the document of epoch " + document.epoch());
     }
 
@@ -183,6 +186,10 @@ final class Member implements Ordering, Peers, InstantSource {
 
     ChainGateway gateway() {
         return node.orElseThrow().gateway();
+    }
+
+    Optional<String> haltReason() {
+        return node.orElseThrow().haltReason();
     }
 
     boolean up() {
@@ -254,9 +261,18 @@ final class Member implements Ordering, Peers, InstantSource {
             while (node.isPresent()
                     && applied < log().size()
                     && consumer.ordered(log().body(applied, name)) == Taking.DONE) {
-                tell("took " + applied + ": " + told(log().body(applied, name)) + ", head "
-                        + node.map(n -> n.gateway().head().toString()).orElse("-"));
+                tell("took " + applied + ": " + told(log().body(applied, name)) + ", height "
+                        + state.tip().map(Tip::height).orElse(0L));
                 applied++;
+            }
+        });
+    }
+
+    /** Raft writes what leaders have sent to this member's log, before it knows whether that is ordered. */
+    void receive() {
+        act(() -> {
+            while (node.isPresent() && announced < log().sent.size()) {
+                consumer.announced(log().sent.get(announced++));
             }
         });
     }
@@ -316,6 +332,7 @@ final class Member implements Ordering, Peers, InstantSource {
             return CompletableFuture.completedFuture(true);
         }
         tell("proposes " + told(body) + " as " + log().size());
+        log().sent.add(body);
         int mood = honestOrder ? 99 : shared.chance().nextInt(12);
         if (mood == 0) {
             return CompletableFuture.completedFuture(false);

@@ -19,7 +19,7 @@ final class HomeFiles {
     private static final Pattern LEFT_OUT = Pattern.compile(
             "(db|db\\.new|run|tmp|log|mariadb-[^/]*|restoring|.*\\.(next|new))"
                     + "|keys/.*"
-                    + "|(validators/\\d+/)?chain/(segments|certificates|state|native|ratis[^/]*|lock|watermark|replacement)");
+                    + "|(validators/\\d+/)?chain/(segments|certificates|journal|state|native|ratis[^/]*|lock|watermark|replacement)");
 
     private final Settings settings;
     private final boolean keys;

@@ -1,0 +1,114 @@
+package com.jitrace.chain.adapter.segment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.validator.Watermark;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JournalTest {
+    private static final String CHAIN = "0123456789abcdef".repeat(4);
+    private static final Path JOURNAL = SimulatedDisk.FOLDER.resolve("journal/0000000000000001.log");
+
+    private static byte[] body(long height) {
+        return ("block " + height).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static Watermark mark(long height) {
+        return new Watermark(height, height * 10, Hash.ZERO);
+    }
+
+    private static SegmentBlocks with(int count, SegmentBlocks blocks) throws IOException {
+        blocks.firm();
+        more(count, blocks);
+        return blocks;
+    }
+
+    private static void more(int count, SegmentBlocks blocks) throws IOException {
+        for (int i = 0; i < count; i++) {
+            long height = blocks.height() + 1;
+            blocks.append(height * 10, body(height), mark(height));
+            blocks.certify("note " + height);
+        }
+    }
+
+    @Test
+    void aBlockWithItsWatermarkAndCertificateTakesOneSync() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(new Random(1));
+        SegmentBlocks blocks = with(1, disk.blocks(CHAIN));
+        long before = disk.syncs();
+        more(10, blocks);
+        assertThat(disk.syncs() - before).isEqualTo(10);
+    }
+
+    @Test
+    void aPowerCutTakesAtMostTheLastCertificateAndNotOneThatWasSynced() throws IOException {
+        int lost = 0;
+        for (int count = 1; count <= 150; count++) {
+            SimulatedDisk disk = new SimulatedDisk(new Random(count));
+            SegmentBlocks blocks = with(count, disk.blocks(CHAIN));
+            boolean synced = count % 2 == 0;
+            if (synced) {
+                blocks.sync();
+            }
+            disk.start(true);
+            SegmentBlocks again = disk.blocks(CHAIN);
+            assertThat(again.haltReason()).isEmpty();
+            assertThat(again.watermark()).isEqualTo(mark(count));
+            assertThat(again.certified()).isBetween(synced ? count : count - 1L, (long) count);
+            lost += (int) (count - again.certified());
+            again.firm();
+            assertThat(disk.contents()).doesNotContainKey(JOURNAL);
+            disk.start(true);
+            SegmentBlocks third = disk.blocks(CHAIN);
+            for (int height = 1; height <= count; height++) {
+                assertThat(third.body(height)).isEqualTo(body(height));
+            }
+        }
+        assertThat(lost).isPositive();
+    }
+
+    @Test
+    void aCleanStopLeavesNoJournal() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(new Random(1));
+        SegmentBlocks blocks = with(3, disk.blocks(CHAIN));
+        assertThat(disk.contents()).containsKey(JOURNAL);
+        blocks.close();
+        disk.start(true);
+        assertThat(disk.contents()).doesNotContainKey(JOURNAL);
+        assertThat(disk.blocks(CHAIN).watermark()).isEqualTo(mark(3));
+    }
+
+    @Test
+    void aDamagedStepBeforeTheLastOneHaltsTheNode() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(new Random(1));
+        with(3, disk.blocks(CHAIN));
+        Map<Path, byte[]> files = disk.contents();
+        byte[] journal = files.getOrDefault(JOURNAL, new byte[0]);
+        journal[new String(journal, StandardCharsets.ISO_8859_1).indexOf("block 2")] ^= 1;
+        disk.replace(files);
+        assertThat(disk.blocks(CHAIN).haltReason())
+                .hasValueSatisfying(why -> assertThat(why).contains("wrong checksum", "journal"));
+    }
+
+    /** A client's thread syncs the certificate that it is about to see. */
+    @Test
+    void anInterruptedThreadSyncsAndTheFilesStayOpen(@TempDir Path folder) throws IOException {
+        try (SegmentBlocks blocks = with(1, SegmentBlocks.open(folder, CHAIN))) {
+            Thread.currentThread().interrupt();
+            try {
+                blocks.sync();
+            } finally {
+                assertThat(Thread.interrupted()).isTrue();
+            }
+            more(1, blocks);
+            assertThat(blocks.certificate(2)).isEqualTo("note 2");
+        }
+    }
+}
