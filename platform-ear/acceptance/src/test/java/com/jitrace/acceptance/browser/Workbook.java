@@ -53,7 +53,8 @@ final class Workbook {
                 "[Content_Types].xml",
                 "<Types xmlns=\"" + PACKAGE + "content-types\"><Default Extension=\"rels\" ContentType=\"application/"
                         + "vnd.openxmlformats-package.relationships+xml\"/><Default Extension=\"xml\" ContentType=\""
-                        + TYPE + ".main+xml\"/></Types>");
+                        + TYPE + ".main+xml\"/><Override PartName=\"/xl/sharedStrings.xml\" ContentType=\""
+                        + TYPE.replace(".sheet", ".sharedStrings+xml") + "\"/></Types>");
         parts.put("_rels/.rels", relation("officeDocument", "xl/workbook.xml"));
         parts.put(
                 "xl/workbook.xml",

@@ -13,7 +13,7 @@ import java.util.Locale;
  * Decimals that a format hides are kept, because rounding could bring a measured value into its tolerance.
  */
 public final class CellFormat {
-    static final CellFormat GENERAL = new CellFormat("");
+    private static final CellFormat GENERAL = new CellFormat("");
 
     private static final int CODE_CHARACTERS_MAX = 255;
     private static final int DAY_SECONDS = 86_400;
@@ -37,12 +37,11 @@ public final class CellFormat {
         mask = signs.matches("[-/ ]*0[-/ 0]*0[-/ ]*");
     }
 
-    static CellFormat builtIn(int id) {
+    /** The formats that a workbook names only by their number, because they depend on an East Asian locale. */
+    static CellFormat regional(int id) {
         return switch (id) {
-            case 9, 10 -> new CellFormat("0%");
-            case 14, 15, 16, 17, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58 -> new CellFormat("ymd");
-            case 18, 19, 20, 21, 32, 33, 34, 35, 45, 46, 47, 55, 56 -> new CellFormat("h:m");
-            case 22 -> new CellFormat("ymd h:m");
+            case 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58 -> new CellFormat("ymd");
+            case 32, 33, 34, 35, 55, 56 -> new CellFormat("h:m");
             default -> GENERAL;
         };
     }

@@ -6,17 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +88,44 @@ class TableKindTest {
         assertThat(table.notes()).containsExactly(Sentence.of("table.sheet", "Parts"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "<c t='d'><v>2026-12-18T10:00:00</v></c>|2026-12-18T10:00:00",
+                "<c s='2'><v>46374</v></c>|2026-12-18",
+                "<c s='3'><v>46374</v></c>|2026-12-18",
+                "<c><f t='shared' si='9'/><v>3</v></c>|3",
+                "<c t='str'><f>A1</f><v>a &amp; b</v></c>|a & b",
+                "<c t='b'><v>1</v></c>|TRUE",
+                "<c t='s'><v>0</v></c>|shared",
+                "<c t='inlineStr'><is> <r><t>東</t></r> <r><t><![CDATA[京]]></t></r><rPh><t>x</t></rPh></is></c>|東京"
+            })
+    void eachKindOfCellGivesItsValue(String cell, String shown) throws UnreadableTable {
+        assertThat(KIND.read(workbook("", cell)).rows()).containsExactly(List.of("K1", shown));
+    }
+
+    /** Each of these would make the library ask for gigabytes. */
+    @Test
+    void aSmallFileThatAsksForMuchMemoryIsRefused() {
+        for (String cell : List.of(
+                "<c t='s'><v>2000000000</v></c>",
+                "<c xmlns:x='x' x:t='n' t='s'><v>2000000000</v></c>",
+                "<c r='ZZZZZZ7'/>",
+                "<c/>".repeat(20_000),
+                "<c r='XFD7'/></row>" + "<row/>".repeat(100_000) + "<row>",
+                "<c s='" + "0".repeat(2_000_000) + "'/>")) {
+            assertThatThrownBy(() -> KIND.read(workbook("", cell))).hasMessageContaining("table.workbook");
+        }
+    }
+
+    @Test
+    void aZipFileWithoutSheetsHasAnotherFormat() {
+        assertThatThrownBy(() -> KIND.read(SomeWorkbooks.of(Map.of("content.xml", "<document-content/>"))))
+                .hasMessageContaining("table.other-format");
+    }
+
     @Test
     void theErrorOfAFormulaIsNoValue() {
         assertThatThrownBy(() ->
@@ -101,7 +134,7 @@ class TableKindTest {
     }
 
     @Test
-    void aDamagedFileIsATableThatCanBeStoredOrHasACause() throws IOException {
+    void aDamagedFileIsATableThatCanBeStoredOrHasACause() {
         Random chance = new Random(25);
         List<byte[]> files = List.of(
                 workbook("00", "<c s='1'><v>1</v></c>"),
@@ -127,30 +160,34 @@ class TableKindTest {
         return "<c t='inlineStr'><is><t>" + cell + "</t></is></c>";
     }
 
-    private static byte[] workbook(String format, String cell) throws IOException {
-        String sheet = "<s><row>" + text("code") + text("name") + "</row><row r='7'>" + text("K_x0031_") + cell
-                + "<c r='XFD7'/></row>" + "<row><c s='1'/></row>".repeat(200) + "</s>";
-        Map<String, String> parts = new TreeMap<>(Map.of(
-                "workbook.xml",
-                "<w><sheet name='Old' state='hidden' id='a'/><sheet name='Help' id='b'/><sheet name='Parts' id='c'/></w>",
-                "_rels/workbook.xml.rels",
-                "<r><Relationship Id='a' Target='a'/><Relationship Id='b' Target='b'/><Relationship Id='c' Target='c'/></r>",
-                "styles.xml",
-                "<s><numFmt numFmtId='164' formatCode='" + format
-                        + "'/><cellStyleXfs><xf/></cellStyleXfs><cellXfs><xf/><xf numFmtId='164'/></cellXfs></s>",
-                "a",
+    private static byte[] workbook(String format, String cell) {
+        String sheet = sheet("<row>" + text("code") + text("name") + "</row><row r='7'>" + text("K_x0031_") + cell
+                + "<c r='XFD7'/></row>" + "<row><c s='1'/></row>".repeat(200));
+        return SomeWorkbooks.of(Map.of(
+                "xl/workbook.xml",
+                "<workbook xmlns:r='http://purl.oclc.org/ooxml/officeDocument/relationships'><sheets>"
+                        + "<sheet name='Old' state='hidden' r:id='a'/><sheet name='Help' r:id='b'/>"
+                        + "<sheet name='Chart' r:id='d'/><sheet name='Parts' r:id='c'/></sheets></workbook>",
+                "xl/_rels/workbook.xml.rels",
+                "<Relationships><Relationship Id='a' Target='a.xml'/><Relationship Id='b' Target='b.xml'/>"
+                        + "<Relationship Id='c' Target='c.xml'/><Relationship Id='d' Target='d.xml'/></Relationships>",
+                "xl/styles.xml",
+                "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='" + format
+                        + "'/></numFmts><cellStyleXfs><xf/></cellStyleXfs><cellXfs><xf/><xf numFmtId='164'/>"
+                        + "<xf numFmtId='14'/><xf numFmtId='31'/></cellXfs></styleSheet>",
+                "xl/sharedStrings.xml",
+                "<sst><si><t>shared</t></si></sst>",
+                "xl/a.xml",
                 sheet,
-                "b",
-                "<s><row>" + text("code") + text("as on the label") + "</row></s>",
-                "c",
-                sheet));
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(file)) {
-            for (Map.Entry<String, String> part : parts.entrySet()) {
-                zip.putNextEntry(new ZipEntry("xl/" + part.getKey()));
-                zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
-            }
-        }
-        return file.toByteArray();
+                "xl/b.xml",
+                sheet("<row>" + text("code") + text("as on the label") + "</row>"),
+                "xl/c.xml",
+                sheet,
+                "xl/d.xml",
+                "<chartsheet/>"));
+    }
+
+    private static String sheet(String rows) {
+        return "<worksheet><sheetData>" + rows + "</sheetData></worksheet>";
     }
 }

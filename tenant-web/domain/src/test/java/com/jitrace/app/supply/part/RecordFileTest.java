@@ -2,18 +2,14 @@ package com.jitrace.app.supply.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.table.BoundedWorkbook;
+import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.Spreadsheet;
 import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.table.WorkbookParts;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
 class RecordFileTest {
@@ -42,7 +38,7 @@ class RecordFileTest {
         for (String target : List.of("worksheets/sheet2.xml", "/xl/worksheets/sheet2.xml")) {
             String targets = "<Relationships><Relationship Id=\"rId1\" Target=\"worksheets/sheet1.xml\"/>"
                     + "<Relationship Id=\"rId9\" Target=\"" + target + "\"/></Relationships>";
-            byte[] file = zip(Map.of(
+            byte[] file = SomeWorkbooks.of(Map.of(
                     "xl/workbook.xml", workbook,
                     "xl/_rels/workbook.xml.rels", targets,
                     "xl/worksheets/sheet1.xml", SHEET.replace("10.05", "99"),
@@ -74,7 +70,7 @@ class RecordFileTest {
         String entity = "<?xml version=\"1.0\"?><!DOCTYPE s [<!ENTITY e SYSTEM \"file:///etc/hostname\">]>"
                 + "<sst><si><t>code</t></si><si><t>serial</t></si><si><t>&e;</t></si></sst>";
         assertThat(read(workbook(SHEET, entity))).isEmpty();
-        String bomb = SHEET + " ".repeat(WorkbookParts.UNPACKED_BYTES_MAX);
+        String bomb = SHEET + " ".repeat(BoundedWorkbook.UNPACKED_BYTES_MAX);
         assertThat(read(workbook(bomb, STRINGS))).isEmpty();
     }
 
@@ -108,7 +104,7 @@ class RecordFileTest {
 
     @Test
     void aCellOrHeaderThatNoSpreadsheetProgramOrSpecificationHasIsNotRead() {
-        String longest = "y".repeat(Spreadsheet.CELL_CHARACTERS_MAX);
+        String longest = "y".repeat(BoundedWorkbook.CELL_CHARACTERS_MAX);
         assertThat(read(workbook(SHEET, STRINGS.replace("ABC", longest)))).isPresent();
         assertThat(read(workbook(SHEET, STRINGS.replace("ABC", longest + "y")))).isEmpty();
         String name = "n".repeat(RecordFile.HEADER_CHARACTERS_MAX);
@@ -126,20 +122,7 @@ class RecordFileTest {
     }
 
     private static byte[] workbook(String sheet, String strings) {
-        return zip(Map.of("xl/sharedStrings.xml", strings, "xl/worksheets/sheet1.xml", sheet));
-    }
-
-    private static byte[] zip(Map<String, String> parts) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(out)) {
-            for (Map.Entry<String, String> part : parts.entrySet()) {
-                zip.putNextEntry(new ZipEntry(part.getKey()));
-                zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("memory takes everything", e);
-        }
-        return out.toByteArray();
+        return SomeWorkbooks.of(Map.of("xl/sharedStrings.xml", strings, "xl/worksheets/sheet1.xml", sheet));
     }
 
     private static Optional<RecordFile> read(byte[] bytes) {

@@ -1,0 +1,256 @@
+package com.jitrace.app.table;
+
+import static javax.xml.stream.XMLStreamConstants.CHARACTERS;
+import static javax.xml.stream.XMLStreamConstants.END_ELEMENT;
+import static javax.xml.stream.XMLStreamConstants.ENTITY_REFERENCE;
+import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
+
+import java.io.BufferedWriter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import javax.xml.stream.XMLStreamWriter;
+import org.dhatim.fastexcel.reader.CellAddress;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
+
+/**
+ * Gives the library a copy of a workbook with nothing but its values and formats. The library has no limits of its own: it takes as much memory as
+ * a column's name or the number of a shared text asks for. So the limits are judged while the copy is made.
+ */
+public final class BoundedWorkbook {
+    public static final int UNPACKED_BYTES_MAX = 64 * 1024 * 1024;
+
+    /** Longest text of a cell, as in spreadsheet programs. */
+    public static final int CELL_CHARACTERS_MAX = 32_767;
+
+    private static final int NUMBER_CHARACTERS_MAX = 64;
+    private static final int COLUMNS_MAX = 16_384;
+    private static final int PARTS_MAX = 2_000;
+    private static final int DEPTH_MAX = 100;
+
+    /** Most sheets, formats and relationships together. */
+    private static final int DECLARATIONS_MAX = 100_000;
+
+    /** Most rows times the columns of the widest one, empty cells included: the library makes room for each. */
+    private static final long PLACES_MAX = 200_000_000;
+
+    private static final String RELATIONSHIPS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    private static final Set<String> OF_CELLS = Set.of("row", "c", "v", "is", "si", "r", "t");
+
+    /** The elements that are copied, by their parent. */
+    private static final Map<String, Set<String>> KEPT = Map.ofEntries(
+            Map.entry("Types", Set.of("Override")),
+            Map.entry("Relationships", Set.of("Relationship")),
+            Map.entry("workbook", Set.of("workbookPr", "sheets")),
+            Map.entry("sheets", Set.of("sheet")),
+            Map.entry("styleSheet", Set.of("numFmts", "cellXfs")),
+            Map.entry("numFmts", Set.of("numFmt")),
+            Map.entry("cellXfs", Set.of("xf")),
+            Map.entry("sst", Set.of("si")),
+            Map.entry("si", Set.of("t", "r")),
+            Map.entry("r", Set.of("t")),
+            Map.entry("worksheet", Set.of("sheetData")),
+            Map.entry("sheetData", Set.of("row")),
+            Map.entry("row", Set.of("c")),
+            Map.entry("c", Set.of("v", "is")),
+            Map.entry("is", Set.of("t", "r")));
+
+    private final UnpackedBytes unpacked;
+    private final int sharedMax;
+    private int parts;
+    private int declarations;
+    private int shared;
+    private int highestShared = -1;
+    private long places;
+    private boolean hasSheet;
+    private boolean hasStyles;
+
+    // of the part, the row and the cell that are being copied
+    private int partCharacters;
+    private int widest;
+    private int column;
+    private int cellCharacters;
+    private String cellType = "";
+
+    private BoundedWorkbook(UnpackedBytes unpacked, int sharedMax) {
+        this.unpacked = unpacked;
+        this.sharedMax = sharedMax;
+    }
+
+    /** @param sharedMax most texts that cells share */
+    static ReadableWorkbook open(byte[] file, int sharedMax) throws IOException, XMLStreamException, UnreadableTable {
+        ByteArrayOutputStream copy = new ByteArrayOutputStream();
+        BoundedWorkbook found;
+        try (ZipInputStream from = new ZipInputStream(new ByteArrayInputStream(file));
+                ZipOutputStream to = new ZipOutputStream(copy)) {
+            to.setLevel(Deflater.BEST_SPEED);
+            found = new BoundedWorkbook(new UnpackedBytes(from, UNPACKED_BYTES_MAX), sharedMax);
+            for (ZipEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
+                if (entry.getName().matches("(?i).*\\.(xml|rels)")) {
+                    to.putNextEntry(new ZipEntry(entry.getName()));
+                    found.part(new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
+                }
+                found.unpacked.skipEntry();
+            }
+        }
+        if (!found.hasSheet) {
+            throw new UnreadableTable("table.other-format");
+        }
+        within(found.highestShared, found.shared - 1L, "number of a shared text");
+        return new ReadableWorkbook(
+                new ByteArrayInputStream(copy.toByteArray()), new ReadingOptions(found.hasStyles, true));
+    }
+
+    private void part(Writer to) throws IOException, XMLStreamException {
+        within(++parts, PARTS_MAX, "parts");
+        partCharacters = 0;
+        widest = 0;
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        XMLStreamReader in = factory.createXMLStreamReader(unpacked);
+        XMLStreamWriter out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(to);
+        int event = in.next();
+        while (event != START_ELEMENT) {
+            event = in.next();
+        }
+        if (KEPT.containsKey(in.getLocalName())) {
+            element(in, out);
+        } else {
+            out.writeEmptyElement("other"); // a sheet that is a chart reads as one without rows
+        }
+        out.writeEndDocument();
+        out.flush();
+        to.flush();
+    }
+
+    private void element(XMLStreamReader in, XMLStreamWriter out) throws XMLStreamException {
+        String name = in.getLocalName();
+        count(name, in);
+        out.writeStartElement(name);
+        attributes(name, in, out);
+        StringBuilder text = new StringBuilder();
+        for (int event = next(in); event != END_ELEMENT; event = next(in)) {
+            if (event == START_ELEMENT && KEPT.getOrDefault(name, Set.of()).contains(in.getLocalName())) {
+                element(in, out);
+            } else if (event == START_ELEMENT) {
+                skip(in);
+            } else if (event == CHARACTERS && (name.equals("t") || name.equals("v"))) {
+                cellCharacters += in.getTextLength();
+                within(cellCharacters, CELL_CHARACTERS_MAX, "characters in a cell");
+                text.append(in.getText());
+            }
+        }
+        if (name.equals("v") && cellType.equals("n")) {
+            within(text.length(), NUMBER_CHARACTERS_MAX, "characters of a number");
+        } else if (name.equals("v") && cellType.equals("s") && !text.isEmpty()) {
+            highestShared = Math.max(highestShared, Integer.parseInt(text.toString()));
+        }
+        out.writeCharacters(counted(text.toString()));
+        out.writeEndElement();
+    }
+
+    private void count(String name, XMLStreamReader in) throws XMLStreamException {
+        switch (name) {
+            case "worksheet" -> hasSheet = true;
+            case "Override" -> hasStyles |= attribute(in, "ContentType", "").endsWith(".styles+xml");
+            case "si" -> {
+                within(++shared, sharedMax, "shared texts");
+                cellCharacters = 0;
+            }
+            case "row" -> {
+                places += widest;
+                within(places, PLACES_MAX, "cells, empty ones included");
+                column = -1;
+            }
+            case "c" -> {
+                String place = attribute(in, "r", "");
+                int named = place.isEmpty() ? column + 1 : new CellAddress(place).getColumn();
+                within(column + 1L, named, "the next free column");
+                within(named, COLUMNS_MAX - 1, "column");
+                column = named;
+                widest = Math.max(widest, column + 1);
+                cellCharacters = 0;
+                cellType = attribute(in, "t", "n");
+            }
+            default -> {}
+        }
+        if (!OF_CELLS.contains(name)) {
+            within(++declarations, DECLARATIONS_MAX, "sheets, formats and relationships");
+        }
+    }
+
+    /** The library knows neither the namespace of strict workbooks nor their dates, which are ISO 8601 texts. */
+    private void attributes(String element, XMLStreamReader in, XMLStreamWriter out) throws XMLStreamException {
+        for (int i = 0; i < in.getAttributeCount(); i++) {
+            String name = in.getAttributeLocalName(i);
+            String value = in.getAttributeValue(i);
+            if (element.equals("sheet") && name.equals("id")) {
+                out.writeNamespace("r", RELATIONSHIPS);
+                out.writeAttribute("r", RELATIONSHIPS, name, counted(value));
+            } else if (element.equals("c") && name.equals("t") && value.equals("d")) {
+                out.writeAttribute(name, "str");
+            } else if (Objects.requireNonNullElse(in.getAttributeNamespace(i), "")
+                    .isEmpty()) {
+                out.writeAttribute(name, OF_CELLS.contains(element) ? value : counted(value));
+            }
+        }
+    }
+
+    private String counted(String text) throws XMLStreamException {
+        partCharacters += text.length();
+        within(partCharacters, Spreadsheet.TABLE_BYTES_MAX, "characters in a part");
+        return text;
+    }
+
+    private void skip(XMLStreamReader in) throws XMLStreamException {
+        int depth = 1;
+        while (depth > 0) {
+            int event = next(in);
+            depth += event == START_ELEMENT ? 1 : event == END_ELEMENT ? -1 : 0;
+            within(depth, DEPTH_MAX, "levels of elements");
+        }
+    }
+
+    private int next(XMLStreamReader in) throws XMLStreamException {
+        unpacked.nextPiece();
+        int event = in.next();
+        if (event == ENTITY_REFERENCE) {
+            throw new XMLStreamException("an entity is not resolved: " + in.getLocalName());
+        }
+        return event;
+    }
+
+    /** Only attributes without a namespace count, as in the copy. */
+    private static String attribute(XMLStreamReader in, String name, String otherwise) {
+        for (int i = 0; i < in.getAttributeCount(); i++) {
+            if (in.getAttributeLocalName(i).equals(name)
+                    && Objects.requireNonNullElse(in.getAttributeNamespace(i), "")
+                            .isEmpty()) {
+                return in.getAttributeValue(i);
+            }
+        }
+        return otherwise;
+    }
+
+    private static void within(long value, long most, String what) throws XMLStreamException {
+        if (value > most) {
+            throw new XMLStreamException(what + ": " + value + " is more than " + most);
+        }
+    }
+}
