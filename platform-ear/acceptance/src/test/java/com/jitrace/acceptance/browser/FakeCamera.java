@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A film for Chromium's fake camera (YUV4MPEG2): it shows the codes one after the other, with a blank before each, and repeats. */
 final class FakeCamera {
@@ -32,8 +33,30 @@ final class FakeCamera {
     /** A printed code. */
     record Symbol(BitMatrix dots) {
         static Symbol qr(String text) {
+            return qr(
+                    text,
+                    StandardCharsets.US_ASCII.newEncoder().canEncode(text)
+                            ? Map.of()
+                            : Map.of(EncodeHintType.CHARACTER_SET, "UTF-8"));
+        }
+
+        /** The symbol for which a scanner sends this text; empty when its symbology identifier is that of a bar code. */
+        static Optional<Symbol> scannedAs(String sent) {
+            if (!sent.startsWith("]")) {
+                return Optional.of(qr(sent));
+            }
+            String data = sent.substring(3).replaceFirst("^\035", "");
+            return switch (sent.substring(0, 3)) {
+                case "]d2" -> Optional.of(gs1DataMatrix(data));
+                case "]Q3" -> Optional.of(qr(data, Map.of(EncodeHintType.GS1_FORMAT, true)));
+                case "]Q1" -> Optional.of(qr(data));
+                default -> Optional.empty();
+            };
+        }
+
+        private static Symbol qr(String text, Map<EncodeHintType, Object> hints) {
             try {
-                return new Symbol(new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, HEIGHT, HEIGHT));
+                return new Symbol(new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, HEIGHT, HEIGHT, hints));
             } catch (WriterException e) {
                 throw new IllegalArgumentException(text, e);
             }
@@ -50,12 +73,21 @@ final class FakeCamera {
 
     /** Command line switches for a browser whose camera sees these codes. */
     static String[] seeing(Path film, List<Symbol> codes) throws IOException {
+        return seeing(film, codes, NOTHING_FRAMES, SHOWN_FRAMES);
+    }
+
+    /** The same with each code for half a second. A busy browser misses some, and sees them when the film repeats. */
+    static String[] glancingAt(Path film, List<Symbol> codes) throws IOException {
+        return seeing(film, codes, 0, A_SECOND / 2);
+    }
+
+    private static String[] seeing(Path film, List<Symbol> codes, int blankFrames, int shownFrames) throws IOException {
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(film))) {
             out.write(("YUV4MPEG2 W" + WIDTH + " H" + HEIGHT + " F" + A_SECOND + ":1 Ip A1:1 C420jpeg\n")
                     .getBytes(StandardCharsets.US_ASCII));
             for (Symbol code : codes) {
-                frames(out, nothing(), NOTHING_FRAMES);
-                frames(out, picture(code.dots()), SHOWN_FRAMES);
+                frames(out, nothing(), blankFrames);
+                frames(out, picture(code.dots()), shownFrames);
             }
         }
         return new String[] {

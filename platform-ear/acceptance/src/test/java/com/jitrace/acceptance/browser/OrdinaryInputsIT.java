@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
@@ -25,7 +26,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
@@ -107,12 +112,7 @@ class OrdinaryInputsIT {
     void eachFormNamesTheSameItemAtEachPlace() throws IOException {
         String code = codes.get(7)[2];
         String item = code.substring(0, 5) + "/7";
-        String gate = brand.post(
-                        "/api/v1/gates",
-                        "{\"name\":\"Forms\",\"region\":\"DE-BY\",\"products\":[\""
-                                + brand.id(OrganisationClient.Kind.PRODUCT) + "\"]}")
-                .get("gate")
-                .getAsString();
+        String gate = gate("Forms");
         try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
             for (String form : forms(code, codes.get(7)[1])) {
                 String query = URLEncoder.encode(form, StandardCharsets.UTF_8);
@@ -157,6 +157,56 @@ class OrdinaryInputsIT {
             }
             namesTheKeyboard(desk, gate);
         }
+    }
+
+    @Test
+    void eachFormThatASymbolCanCarryNamesItsItemThroughTheCamera() throws IOException {
+        Map<String, String> unseen = new TreeMap<>();
+        List<FakeCamera.Symbol> symbols = new ArrayList<>();
+        for (int i = 0; i < forms("", "0").size(); i++) {
+            String[] row = codes.get(100 + i);
+            String form = forms(row[2], row[1]).get(i);
+            Optional<FakeCamera.Symbol> symbol = FakeCamera.Symbol.scannedAs(form);
+            if (symbol.isPresent()) {
+                symbols.add(symbol.get());
+                unseen.put(row[2].substring(0, 5) + "/" + (100 + i), form);
+            }
+        }
+        Set<String> items = Set.copyOf(unseen.keySet());
+        assertThat(items).hasSizeGreaterThan(30);
+        String gate = gate("Camera");
+        Path film = site.started().home().resolve("forms.y4m");
+        try (Browser seeing = ChromiumFinder.launch(playwright, FakeCamera.glancingAt(film, symbols));
+                Desk clerk = Desk.signIn(site, seeing, "brand-clerk")) {
+            clerk.page().navigate(site.url() + "/console/receive.xhtml?gate=" + gate);
+            GateDesk.connected(clerk.page());
+            clerk.click("camera");
+            Deadline.await(Duration.ofMinutes(5), () -> {
+                clerk.page().waitForTimeout(1_000);
+                brand.get("/api/v1/gates/" + gate + "/scans?rows=200")
+                        .getAsJsonArray()
+                        .forEach(scan -> {
+                            String item = scan.getAsJsonObject().get("item").getAsString();
+                            assertThat(item).as(scan.toString()).isIn(items);
+                            unseen.remove(item);
+                        });
+                return unseen.isEmpty();
+            });
+            assertThat(unseen).isEmpty();
+            assertThat(clerk.page().getByTestId("scans").innerText())
+                    .as("the list shows codes, not links")
+                    .doesNotContainIgnoringCase("://");
+        }
+        System.out.println("inputs: " + items.size() + " forms through the camera");
+    }
+
+    private static String gate(String name) {
+        return brand.post(
+                        "/api/v1/gates",
+                        "{\"name\":\"" + name + "\",\"region\":\"DE-BY\",\"products\":[\""
+                                + brand.id(OrganisationClient.Kind.PRODUCT) + "\"]}")
+                .get("gate")
+                .getAsString();
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.jitrace.app.text.WrittenNumber;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,6 +17,9 @@ final class TypedValues {
 
     /** The forms of ASCII that Chinese and Japanese keyboards type. */
     private static final Pattern WIDE = Pattern.compile("[！-～]+");
+
+    /** Units in capitals that can mean milli as well as mega. */
+    private static final Pattern MILLI_OR_MEGA = Pattern.compile("\\bM(W|V|PA|OHM|N|J)\\b");
 
     private TypedValues() {}
 
@@ -35,7 +39,9 @@ final class TypedValues {
             found = found.filter(one ->
                     one.name().equals(name) || !(typed.containsKey(one.name()) || values.containsKey(one.name())));
             if (found.isPresent()) {
-                values.put(found.get().name(), value(found.get(), cell.text().strip(), Characteristic.asUcum(unit)));
+                values.put(
+                        found.get().name(),
+                        value(found.get(), withUnitOf(found.get(), cell.text().strip()), unitOf(found.get(), unit)));
             } else if (!RecordFile.OF_CODE_LISTS.contains(name)) {
                 values.put(name, cell);
             }
@@ -50,6 +56,21 @@ final class TypedValues {
         return alike.stream()
                 .filter(one -> alike.size() == 1 || one.name().equals(name))
                 .findFirst();
+    }
+
+    /** The specified unit, if the typed one is that in capitals and can mean no other. */
+    private static String unitOf(Characteristic characteristic, String typed) {
+        String unit = Characteristic.asUcum(typed);
+        boolean capitals = unit.equals(characteristic.unit().toUpperCase(Locale.ROOT));
+        return capitals && !MILLI_OR_MEGA.matcher(unit).find() ? characteristic.unit() : unit;
+    }
+
+    /** The same for a unit behind a number. */
+    private static String withUnitOf(Characteristic characteristic, String text) {
+        String capitals = characteristic.unit().toUpperCase(Locale.ROOT);
+        return text.endsWith(capitals)
+                ? text.substring(0, text.length() - capitals.length()) + unitOf(characteristic, capitals)
+                : text;
     }
 
     private static RecordCheck.Cell value(Characteristic characteristic, String text, String unit) {

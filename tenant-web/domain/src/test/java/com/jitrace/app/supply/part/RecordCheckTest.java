@@ -42,6 +42,21 @@ class RecordCheckTest {
     }
 
     @Test
+    void aUnitInCapitalsIsUnderstoodUnlessItMayBeMilliOrMega() {
+        for (Cell length : List.of(new Cell("10", "MM"), new Cell("10 MM", ""), new Cell("10MM", "MM"))) {
+            assertThat(check("", "", Map.of("length", length, "hardness", new Cell("60", "[HRC]"))))
+                    .isEqualTo(check("", "", cells("10")));
+        }
+        Specification power = new Specification(
+                ((SpecificationText.Read) SpecificationText.read("power;5;-1;1;mW")).characteristics(), List.of());
+        assertThat(new RecordCheck(power, SomeParts.PRODUCT, 1)
+                        .check("ABCDE/17", new RecordCheck.Typed("", "", Map.of("power", new Cell("5", "MW"))))
+                        .faults())
+                .extracting(RecordFault::kind)
+                .containsExactly(Kind.WRONG_UNIT);
+    }
+
+    @Test
     void wideCharactersNameTheSameDesignation() {
         Map<String, Cell> cells = new HashMap<>(cells("10"));
         cells.put("material", new Cell("１．４３０１", ""));
