@@ -40,6 +40,11 @@ record ItemDossier(
 
         void writeTo(OutputStream out) throws IOException;
 
+        /** What people call it, or "". */
+        default String title() {
+            return "";
+        }
+
         static Document of(byte[] content) {
             return new Document() {
                 @Override
@@ -131,7 +136,10 @@ record ItemDossier(
     private static void zip(SortedMap<String, Entry> files, OutputStream to) throws IOException {
         ZipOutputStream out = new ZipOutputStream(to);
         for (Map.Entry<String, Entry> file : files.entrySet()) {
-            out.putNextEntry(new ZipEntry(file.getKey()));
+            ZipEntry entry = new ZipEntry(file.getKey());
+            // a comment, because the format names documents by their hashes, and chain.jar refuses further files
+            entry.setComment(file.getValue().content().title());
+            out.putNextEntry(entry);
             file.getValue().content().writeTo(out);
             out.closeEntry();
         }

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -17,8 +18,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,11 +41,12 @@ class NamedDocuments {
 
     private static final Pattern HASH = Pattern.compile("\"([0-9a-f]{64})\"");
 
-    /** JSON documents, and the files to which the texts refer. */
-    private record Found(SortedMap<String, ItemDossier.Document> documents, List<MediaFile> files) {}
+    /** JSON documents, the files to which the texts refer, and the titles that the documents give them, by hash. */
+    private record Found(
+            SortedMap<String, ItemDossier.Document> documents, List<MediaFile> files, Map<String, String> titles) {}
 
     /** A file that is read from the database when it is written. */
-    private record Stored(Content content) implements ItemDossier.Document {
+    private record Stored(Content content, String title) implements ItemDossier.Document {
         @Override
         public long bytes() {
             return content.bytes();
@@ -75,12 +79,18 @@ class NamedDocuments {
         if (bytes > BYTES_MAX) {
             return Optional.empty();
         }
-        found.files().forEach(file -> found.documents().put(file.hash(), new Stored(files.content(self, file))));
+        found.files()
+                .forEach(file -> found.documents()
+                        .put(
+                                file.hash(),
+                                new Stored(
+                                        files.content(self, file),
+                                        found.titles().getOrDefault(file.hash(), ""))));
         return Optional.of(found.documents());
     }
 
     private Found find(Session session, Collection<String> texts) {
-        Found found = new Found(new TreeMap<>(), new ArrayList<>());
+        Found found = new Found(new TreeMap<>(), new ArrayList<>(), new HashMap<>());
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>();
         texts.forEach(text -> open.addAll(hashes(text)));
@@ -94,6 +104,7 @@ class NamedDocuments {
                 document.ifPresent(json -> {
                     found.documents().put(hash, ItemDossier.Document.of(json.canonical()));
                     open.addAll(hashes(json.toString()));
+                    collectTitles(json, found.titles());
                 });
                 if (document.isEmpty()) {
                     files.find(session, hash).ifPresent(found.files()::add);
@@ -101,6 +112,17 @@ class NamedDocuments {
             }
         }
         return found;
+    }
+
+    private static void collectTitles(Json json, Map<String, String> titles) {
+        if (json instanceof Json.Array array) {
+            array.values().forEach(value -> collectTitles(value, titles));
+        } else if (json instanceof CanonicalJson object) {
+            if (object.get("title").orElse(null) instanceof Json.Text title) {
+                hashes(object.toString()).forEach(hash -> titles.putIfAbsent(hash, title.value()));
+            }
+            object.fields().values().forEach(value -> collectTitles(value, titles));
+        }
     }
 
     static List<String> hashes(String json) {

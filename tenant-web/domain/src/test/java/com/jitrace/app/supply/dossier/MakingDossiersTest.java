@@ -56,7 +56,7 @@ class MakingDossiersTest {
         }
         assertThat(verify(zip)).contains("sound: the pack of " + ref + "/1").contains("1 validators signed");
         try (ZipFile files = new ZipFile(zip.toFile())) {
-            assertThat(files.getEntry("documents/" + drawing)).isNotNull();
+            assertThat(files.getEntry("documents/" + drawing).getComment()).isEqualTo("Drawing");
         }
     }
 
