@@ -135,6 +135,9 @@ function start() {
     if (kind) made.className = kind;
     return made;
   };
+  // of a link, people know the code that is printed beside it
+  const printed = seen => seen.includes('://') && named(seen) || seen;
+  const title = (scan, result) => [result.product, printed(scan.code)].filter(Boolean).join(' · ');
   const reason = code => words[`reason.${code}`] || code;
   const worded = (key, ...values) => words[key].replace(/\{(\d)}/g, (_, at) => values[at]);
   const sentences = result => [...(result.say ? [result.say] : []), ...(result.unit ? ofUnit(result) : (result.reasons || []).map(one => reason(one.code || one))),
@@ -151,7 +154,7 @@ function start() {
     answer.querySelector('.sign').textContent = SIGNS[result.decision];
     answer.querySelector('h2').textContent = words[`decision.${result.decision}`];
     answer.querySelector('ul').replaceChildren(...sentences(result).map(text => element('li', text)));
-    answer.querySelector('.code').textContent = scan.code;
+    answer.querySelector('.code').textContent = title(scan, result);
     count(result.decision, 1);
     sound(result.decision);
   };
@@ -180,7 +183,7 @@ function start() {
   const row = (scan, result, standing) => {
     const line = element('li', '', result.decision);
     const word = element('b', `${SIGNS[result.decision]} ${words[`decision.${result.decision}`]}`);
-    line.append(word, ' ', element('span', scan.code, 'code'), ' ', element('span', sentences(result).join(' ')), ' ', element('i', standing));
+    line.append(word, ' ', element('span', title(scan, result), 'code'), ' ', element('span', sentences(result).join(' ')), ' ', element('i', standing));
     return line;
   };
 
@@ -209,7 +212,7 @@ function start() {
       const scans = await ask(`/api/v1/gates/${gate}/scans?rows=${ROWS}`);
       document.getElementById('scans').replaceChildren(...scans.map(scan => {
         const standing = scan.decision === 'ACCEPT' || scan.standing === 'REFUSED' ? words[`standing.${scan.standing}`] : '';
-        const line = row(scan, scan, standing);
+        const line = row(scan, scan.goodSample ? { decision: 'SAMPLED', product: scan.product } : scan, standing);
         if (scan.standing === 'REFUSED' || scan.reasons.some(reason => reason.code === 'ACCEPTED_OFFLINE')) line.classList.add('alarm');
         if (scan.decision === 'ACCEPT') {
           const aside = element('button', words['put-aside'], 'ui-button quiet tiny');
@@ -250,8 +253,8 @@ function start() {
   };
   const told = (scan, result) => {
     answered.set(named(scan.code), { at: performance.now(), accepted: result.decision === 'ACCEPT' });
-    if (scan.measured && result.reasons.map(one => one.code).join() === 'IN_UNIT') {
-      show(scan, { decision: 'SAMPLED', say: words['live.sample-good'] });
+    if (result.goodSample) {
+      show(scan, { decision: 'SAMPLED', product: result.product, say: words['live.sample-good'] });
     } else if (scan.local && scan.local.decision === 'ACCEPT' && result.decision !== 'ACCEPT') {
       show(scan, { ...result, say: words['live.refused-after'] });
     } else if (!scan.local || scan.local.decision !== result.decision) {
@@ -303,7 +306,7 @@ function start() {
     }));
     measure.dataset.code = scan.code;
     measure.hidden = false;
-    document.getElementById('measure-code').textContent = scan.code;
+    document.getElementById('measure-code').textContent = printed(scan.code);
     // a scanner may be in the middle of the next code
     if (!input.value) values.querySelector('input').focus();
   };
@@ -313,7 +316,7 @@ function start() {
   });
   const scanned = code => {
     if (measure.hidden) return judge(code);
-    if (code !== measure.dataset.code) show({ code: measure.dataset.code }, { decision: 'MEASURE', say: worded('live.measure-first', code) });
+    if (code !== measure.dataset.code) show({ code: measure.dataset.code }, { decision: 'MEASURE', say: worded('live.measure-first', printed(code)) });
     if (!measure.contains(document.activeElement)) measure.querySelector('input').focus();
   };
   measure.addEventListener('submit', event => {
@@ -328,7 +331,7 @@ function start() {
   const why = document.getElementById('why');
   const askWhy = scan => {
     aside.dataset.scan = scan.id;
-    document.getElementById('aside-code').textContent = scan.code;
+    document.getElementById('aside-code').textContent = title(scan, scan);
     aside.hidden = false;
     why.value = '';
     why.focus();

@@ -44,6 +44,9 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
         scan(cases.getFirst(), "QUARANTINE", "Parts still to measure: 1");
         measured(seals.get(3), "SAMPLED");
         scan(cases.getFirst(), "ACCEPT", "Parts in this unit: 10");
+        GateDesk.answered(page, "ACCEPT", "Piston seal");
+        assertThat(page.getByTestId("scans").locator("li").filter(new Locator.FilterOptions().setHasText(seals.get(3))))
+                .containsText("Sample is good", new LocatorAssertions.ContainsTextOptions().setTimeout(LISTED_MILLIS));
         scan(cases.getLast(), "QUARANTINE", "its maker measured 2.61 mm");
         measured(seals.get(11), "SAMPLED");
         scan(cases.getLast(), "QUARANTINE", "outside its tolerance");

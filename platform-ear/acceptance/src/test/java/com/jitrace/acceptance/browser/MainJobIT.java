@@ -75,7 +75,7 @@ class MainJobIT {
             visitor.sees(
                     item,
                     "RECALLED",
-                    "Recalled: stop using this product. Code batch " + batch + ", The cork may leak.",
+                    "Recalled: stop using this product. Code batch " + batch + ": The cork may leak.",
                     "产品召回：请停止使用。");
             theHolderIsToldAndDoesNotSell(distributor, rows.get(8)[2]);
             visitor.sees(site.item("UNKNOWN"), "UNKNOWN", "No record of this code.", "没有此码的记录。");

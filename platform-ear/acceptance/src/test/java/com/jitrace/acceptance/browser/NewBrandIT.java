@@ -69,7 +69,7 @@ class NewBrandIT {
             receiveAndSell(batch, code);
             visitor.sees(item, "SOLD", "in Hamburg, Germany. If offered as new, do not buy.", "若作为新品出售，请勿购买");
             recall(mei, batch);
-            visitor.sees(item, "RECALLED", "Code batch " + batch + ", The cork may leak.", "产品召回：请停止使用。");
+            visitor.sees(item, "RECALLED", "Code batch " + batch + ": The cork may leak.", "产品召回：请停止使用。");
         }
         System.out.println("console-1: application, approval by two, product, " + CODES
                 + " codes, authorisation, release, shipment, receipt, sale, recall by two: in the browser, English and"

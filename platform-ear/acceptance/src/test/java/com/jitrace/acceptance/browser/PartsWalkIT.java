@@ -151,6 +151,8 @@ class PartsWalkIT {
             SuppliersIT.fill(desk, code(i), i, "10.05").isTold("is on its way to the chain");
         }
         desk.shown("walk-registered");
+        SuppliersIT.fill(desk.fill("record-pieces", "100"), code(BY_HAND), BY_HAND, "10.05")
+                .isRefused("A part that is followed by piece is 1.");
         String file = Makers.file(shafts, BY_HAND, REGISTERED);
         desk.open("partrecords")
                 .upload("file", "shafts.csv", file.replaceFirst(",10\\.03,", ",10.3,"))
@@ -224,6 +226,7 @@ class PartsWalkIT {
         Locator scans = page.getByTestId("scans").locator("li");
         assertThat(scans.filter(new Locator.FilterOptions().setHasText("in: on record")))
                 .hasCount(BUILT_IN.size());
+        assertThat(page.getByTestId("answer")).containsText(NAME + " · " + code(BUILT_IN.getLast()));
         clerk.shown("walk-gate-accepted");
         System.out.println("parts-1: the gate took " + BUILT_IN.size() + " parts, all on record");
     }
@@ -247,7 +250,7 @@ class PartsWalkIT {
         refused(clerk, otherSymbol(code(5)), "REJECT", "The code cannot be read.", "mistyped");
         refused(clerk, link[link.length - 1], "REJECT", "This code was never issued here.", "unknown");
         refused(clerk, code(CANCELLED), "REJECT", "This code was cancelled, or the part was scrapped.", "cancelled");
-        refused(clerk, code(UNREGISTERED), "REJECT", "No authorised supplier stands behind this part.", "no-supplier");
+        refused(clerk, code(UNREGISTERED), "REJECT", "This part was never registered", "no-supplier");
         refused(clerk, code(KEPT), "REJECT", "Nobody shipped this part to us.", "not-addressed");
         refused(clerk, code(0), "REJECT", "A part with this code is in already.", "twice");
         refused(clerk, boxes.get(1)[2], "REJECT", "No gate expects this part number.", "wrong-part");

@@ -30,6 +30,7 @@ final class PartsWeek {
     private static final String SUPPLIER = "Dichtwerk Alb";
     private static final String PASSWORD = "seven seals of rubber";
     private static final String LOT = "SEAL-LOT-7";
+    private static final Pattern LAST_PLACE = Pattern.compile("^DE-BW · ");
 
     private final DemoSite site;
     private final Browser browser;
@@ -58,6 +59,7 @@ final class PartsWeek {
         specify();
         invite();
         order();
+        overdue();
         try (Desk supplier = Desk.signIn(site, browser, "sara@dichtwerk", PASSWORD)) {
             List<String> seals = register(supplier);
             List<String> cases = packAndShip(supplier);
@@ -69,6 +71,7 @@ final class PartsWeek {
             audit(seals, built[2]);
         }
         System.out.println("week: " + (Desk.clicks() - clicks) + " clicks");
+        extendTheBill();
         GateDay.onASlowPhone(clerk);
     }
 
@@ -90,6 +93,7 @@ final class PartsWeek {
                 .click("add-file")
                 .isRefused("Everybody could read this file");
         admin.page().navigate(site.url() + "/console/product.xhtml?tab=change&id=" + brake);
+        assertThat(admin.page().locator("label[for$=a-wine-alcohol]")).containsText("(needed for ");
         admin.fill("new-file-title", "Manual")
                 .upload("new-file", new FilePayload("manual.pdf", "application/pdf", Uploads.document("Manual")))
                 .click("add-file")
@@ -107,7 +111,7 @@ final class PartsWeek {
                 .choose("gate-sampling", "EVERY")
                 .fill("gate-n", "10")
                 .click("open-gate")
-                .isRefused("DE-BW");
+                .isRefused("DE-BW · Baden");
         admin.fill("gate-region", "DE-BW").click("open-gate").isTold("is open");
     }
 
@@ -126,6 +130,7 @@ final class PartsWeek {
                                 .substring(site.url().length()));
                 Desk first = Desk.signIn(site, browser, "operator");
                 Desk second = Desk.signIn(site, browser, "operator-2")) {
+            assertThat(sara.page().getByTestId("invited-by")).containsText(", Domaine du Moulin");
             sara.fill("password", PASSWORD).click("join");
             first.open("organisations").click("admit-wanted");
             second.open("proposals").click("approve");
@@ -159,10 +164,49 @@ final class PartsWeek {
         admin.fill("order-day", inDays(3)).click("order").isTold("the supplier is told");
     }
 
+    /** An order may be due on the day that has ended in UTC, because that is still today further west. It is late at once. */
+    private void overdue() {
+        admin.open("suppliers")
+                .chooseLabel("order-supply", SEAL + " · " + SUPPLIER)
+                .fill("order-number", "PO-40")
+                .fill("order-pieces", "5")
+                .fill("order-day", inDays(-1))
+                .click("order")
+                .isTold("the supplier is told");
+        admin.follow("Overdue orders of parts: 1").shown("week-late");
+        assertThat(row(admin, SUPPLIER)).containsText("5 late");
+        assertThat(row(admin, "PO-40")).containsText(SUPPLIER);
+        assertThat(row(admin, "PO-40").getByTestId("order-state")).hasText("late");
+        admin.click(row(admin, "PO-40").getByTestId("to-cancel"))
+                .click("cancel")
+                .isTold("is cancelled");
+    }
+
+    private void extendTheBill() {
+        admin.page().navigate(site.url() + "/console/bill.xhtml?product=" + brake);
+        admin.choose("bill-part", seal)
+                .fill("bill-quantity", "4")
+                .choose(
+                        "bill-part-2",
+                        Makers.row(maker.get("/api/v1/products"), "name", "Shaft 10")
+                                .get("id")
+                                .getAsString())
+                .shown("week-bill")
+                .click("bill-save")
+                .isTold("Version 2 is saved");
+        assertThat(admin.page().getByTestId("bill-line")).hasCount(2);
+    }
+
     private List<String> register(Desk supplier) {
         assertThat(supplier.page().locator("main")).containsText("You may draw codes");
         supplier.follow("Orders to deliver")
                 .click("to-promise")
+                .fill("promise-day", inDays(5))
+                .click("promise")
+                .isTold("after the due day");
+        assertThat(row(admin.open("suppliers"), "PO-41").getByTestId("after-due"))
+                .isVisible();
+        supplier.click("to-promise")
                 .fill("promise-day", inDays(2))
                 .click("promise")
                 .isTold("Your customer is told");
@@ -184,8 +228,10 @@ final class PartsWeek {
                 .collect(Collectors.joining());
         supplier.open("partrecords")
                 .upload("file", "seals.csv", "Etikett,serial,lot,Dicke,Datum\n" + rows.replaceFirst("2,53", "25,3"))
-                .click("records-check")
-                .choose("column-3", "thickness [mm]")
+                .click("records-check");
+        assertThat(supplier.page().getByTestId("column-3").locator("option:checked"))
+                .hasText("Not understood: choose");
+        supplier.choose("column-3", "thickness [mm]")
                 .chooseLabel("column-4", "Not used")
                 .click("mend")
                 .shown("week-file")
@@ -201,18 +247,18 @@ final class PartsWeek {
 
     /** Returns the numbers that are printed on the cases. */
     private List<String> packAndShip(Desk supplier) {
-        supplier.open("supplies")
-                .fill("pack-last", "20")
-                .fill("pack-each", "10")
-                .fill("pgoods-region", "DE-BW")
-                .click("pack")
-                .isTold("into 2 cases");
+        assertThat(supplier.open("partrecords")
+                        .chooseLabel("record-offer", SEAL + " · Domaine du Moulin")
+                        .click("record-choose")
+                        .page()
+                        .getByTestId("goods-region"))
+                .hasValue(LAST_PLACE);
+        assertThat(supplier.open("supplies").page().getByTestId("pgoods-region"))
+                .hasValue(LAST_PLACE);
+        supplier.fill("pack-last", "20").fill("pack-each", "10").click("pack").isTold("into 2 cases");
         until(supplier, "case-labels", "(2)");
         Download labels = supplier.page().waitForDownload(() -> supplier.click("case-labels"));
-        supplier.shown("week-supplies")
-                .fill("goods-region", "DE-BW")
-                .click("ship")
-                .isTold("recorded as shipped");
+        supplier.shown("week-supplies").click("ship").isTold("recorded as shipped");
         try (PDDocument pdf = Loader.loadPDF(labels.path().toFile())) {
             return Pattern.compile("\\(00\\)[0-9]{18}")
                     .matcher(new PDFTextStripper().getText(pdf).replaceAll("\\s", ""))
@@ -229,6 +275,8 @@ final class PartsWeek {
                 .inBoth("week-aside")
                 .click("open-unit")
                 .isTold("came in: 9. Parts that stay at the gate: 1.");
+        assertThat(row(clerk, seals.get(GateDay.TOO_THICK.getFirst())).getByTestId("to-letin"))
+                .isVisible();
         clerk.click(row(clerk, seals.get(GateDay.MISMEASURED)).getByTestId("to-letin"))
                 .click("letin")
                 .isRefused("Write why");
@@ -236,7 +284,9 @@ final class PartsWeek {
                 .shown("week-let-in")
                 .click("letin")
                 .isTold("An administrator decides");
-        admin.follow("Typing error").click("approve").isTold("Approved");
+        assertThat(admin.follow("Typing error").page().getByTestId("approval-what"))
+                .containsText(SEAL + ", thickness 25.00 mm");
+        admin.click("approve").isTold("Approved");
         for (int index : GateDay.TOO_THICK) {
             clerk.click(row(clerk, seals.get(index)).getByTestId("to-back"))
                     .fill("why", "Too thick")
@@ -244,12 +294,17 @@ final class PartsWeek {
                     .isTold("sent back: 1");
         }
         maker.settle();
+        assertThat(supplier.open("trace")
+                        .fill("trace-of", seals.get(GateDay.TOO_THICK.getLast()))
+                        .click("trace-back")
+                        .page()
+                        .locator("main"))
+                .containsText("Domaine du Moulin");
         supplier.follow("Parts sent back to you: 2").inBoth("week-deliveries");
         assertThat(supplier.page().locator("main")).containsText("its maker measured 2.61 mm");
-        supplier.click("to-arrived")
-                .fill("goods-region", "DE-BW")
-                .click("arrived")
-                .isTold("recorded as received");
+        assertThat(supplier.click("to-arrived").page().getByTestId("goods-region"))
+                .hasValue(LAST_PLACE);
+        supplier.click("arrived").isTold("recorded as received");
     }
 
     private String[] build() {
@@ -314,7 +369,8 @@ final class PartsWeek {
                     .isTold("is lifted");
         }
         maker.settle();
-        admin.fill("quality-closing", "Replaced").click("quality-close");
+        assertThat(admin.open("quality").page().getByTestId("quality-answer")).hasText(SUPPLIER + ": accepted");
+        admin.click("quality-notice").fill("quality-closing", "Replaced").click("quality-close");
         until(supplier, "claim-state", "settled");
         supplier.follow(String.format("0 held, %,d recalled", SEALS));
     }
@@ -326,7 +382,20 @@ final class PartsWeek {
             assertThat(figures.getByTestId("sent-back")).hasText("2");
             assertThat(figures.getByTestId("way")).hasText(String.format("%,d", SEALS - GateDay.SCANNED));
             assertThat(figures).containsText("+ " + (GateDay.SCANNED - 4) + " blocked");
-            assertThat(figures).containsText("3 out of tolerance");
+            assertThat(figures).containsText("2 out of tolerance");
+            assertThat(figures).containsText("+ " + (GateDay.SCANNED - 2) + " recalled later");
+            assertThat(figures.getByTestId("score")).hasText("0");
+            Locator refused = auditor.click(figures.getByTestId("to-refused"))
+                    .shown("week-refused")
+                    .page()
+                    .getByTestId("refused-piece");
+            assertThat(refused).hasCount(2);
+            auditor.click(refused.filter(
+                            new Locator.FilterOptions().setHasText("no. " + (GateDay.TOO_THICK.getFirst() + 1))))
+                    .shown("week-trace-kept");
+            assertThat(auditor.page().locator("main").innerText())
+                    .contains("Kept at the gate when its case was opened")
+                    .doesNotContain("Something was noted");
             Page trace = auditor.open("trace")
                     .fill("trace-of", built)
                     .click("trace-back")

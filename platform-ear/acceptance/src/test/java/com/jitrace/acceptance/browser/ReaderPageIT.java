@@ -131,7 +131,7 @@ class ReaderPageIT {
             visitor.sees(item + "?region=US-NY", "MISMATCH", "it is recorded as sold in North Rhine", "请暂勿依据此码判断");
             recall(batch);
             visitor.sees(
-                    item, "RECALLED", "Code batch " + batch + ", The cork may leak. Bring it back.", "产品召回：请停止使用。");
+                    item, "RECALLED", "Code batch " + batch + ": The cork may leak. Bring it back.", "产品召回：请停止使用。");
             System.out.println("page-2: NOT_RELEASED, OPEN, MATCH, MISMATCH, SOLD, RECALLED on one item");
 
             brand.post("/api/v1/batches/" + batch + "/cancellations", "{\"first\":55,\"last\":59}");

@@ -10,8 +10,9 @@ import java.util.List;
  *
  * @param number its SSCC, or its id on the chain
  * @param first index of the first item
+ * @param about for people: part number, lot, supplier
  */
-public record CaseLabel(String number, String ref, int first, int last) {
+public record CaseLabel(String number, String ref, int first, int last, List<String> about) {
     private static final int SSCC_DIGITS = 18;
 
     /** The labels as PDF; an SSCC is printed as a GS1 Digital Link. */
@@ -22,13 +23,18 @@ public record CaseLabel(String number, String ref, int first, int last) {
                 sheets.addPage(
                         labels.subList(at, Math.min(labels.size(), at + LabelSheets.LABELS_PER_PAGE)),
                         label -> label.isSscc() ? base.value() + "/00/" + label.number : label.number,
-                        CaseLabel::lines);
+                        CaseLabel::lines,
+                        CaseLabel::about);
             }
             sheets.writeTo(pdf);
         } catch (IOException e) {
             throw new UncheckedIOException("the labels could not be drawn", e);
         }
         return pdf.toByteArray();
+    }
+
+    public CaseLabel naming(List<String> words) {
+        return new CaseLabel(number, ref, first, last, words);
     }
 
     private boolean isSscc() {

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.google.zxing.qrcode.encoder.ByteMatrix;
+import com.jitrace.app.pdf.Captions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
 import org.apache.pdfbox.util.Matrix;
+import org.jspecify.annotations.Nullable;
 
 /** Labels as PDF, for A4 sheets of 3 by 8 labels of 70 by 37 mm: the QR code on the left, its text beside it. */
 final class LabelSheets implements Closeable {
@@ -37,6 +39,7 @@ final class LabelSheets implements Closeable {
     private final PDDocument document = new PDDocument(IOUtils.createMemoryOnlyStreamCache());
 
     private final PDType0Font font;
+    private @Nullable Captions captions;
 
     LabelSheets() throws IOException {
         // a standard font would make the library search the machine's fonts
@@ -54,11 +57,14 @@ final class LabelSheets implements Closeable {
                 code -> List.of(
                         "(01)" + gtin,
                         "(21)" + code.substring(0, FIRST_LINE_SYMBOLS),
-                        code.substring(FIRST_LINE_SYMBOLS)));
+                        code.substring(FIRST_LINE_SYMBOLS)),
+                code -> List.of());
     }
 
-    /** The same for labels of any kind, with the text in their symbol and the lines beside it. */
-    <T> void addPage(List<T> codes, Function<T, String> link, Function<T, List<String>> lines) throws IOException {
+    /** The same for labels of any kind, with the text in their symbol and the lines beside it; below these up to three texts of users, the first on up to two lines. */
+    <T> void addPage(
+            List<T> codes, Function<T, String> link, Function<T, List<String>> lines, Function<T, List<String>> words)
+            throws IOException {
         PDPage page = new PDPage(PDRectangle.A4);
         document.addPage(page);
         try (PDPageContentStream ink = new PDPageContentStream(document, page)) {
@@ -68,23 +74,34 @@ final class LabelSheets implements Closeable {
                 ink.saveGraphicsState();
                 ink.transform(
                         Matrix.getTranslateInstance(i % COLUMNS * WIDTH_MM + MARGIN_MM, -row * HEIGHT_MM - MARGIN_MM));
-                write(ink, lines.apply(codes.get(i)));
+                write(ink, lines.apply(codes.get(i)), words.apply(codes.get(i)));
                 draw(ink, Label.modules(link.apply(codes.get(i))));
                 ink.restoreGraphicsState();
             }
         }
     }
 
-    private void write(PDPageContentStream ink, List<String> lines) throws IOException {
+    private void write(PDPageContentStream ink, List<String> lines, List<String> words) throws IOException {
         ink.beginText();
         ink.setFont(font, LETTER_MM);
         ink.setLeading(GAP_MM);
-        ink.newLineAtOffset(CODE_MM + GAP_MM, -CODE_MM / 2 + LETTER_MM);
+        ink.newLineAtOffset(CODE_MM + GAP_MM, words.isEmpty() ? -CODE_MM / 2 + LETTER_MM : -LETTER_MM);
         for (String line : lines) {
             ink.showText(line);
             ink.newLine();
         }
+        for (int i = 0; i < words.size(); i++) {
+            captions().write(ink, words.get(i), LETTER_MM, WIDTH_MM - 2 * MARGIN_MM - CODE_MM - GAP_MM, i == 0 ? 2 : 1);
+        }
         ink.endText();
+    }
+
+    /** Made on demand, because their fonts are large and the labels of items need none. */
+    private Captions captions() throws IOException {
+        if (captions == null) {
+            captions = new Captions(document);
+        }
+        return captions;
     }
 
     private static void draw(PDPageContentStream ink, ByteMatrix modules) throws IOException {
@@ -102,5 +119,8 @@ final class LabelSheets implements Closeable {
     @Override
     public void close() throws IOException {
         document.close();
+        if (captions != null) {
+            captions.close();
+        }
     }
 }

@@ -124,6 +124,16 @@ public class Invitations {
                 .orElse("");
     }
 
+    /** The maker, with the name of the maker's organisation if that is another one. */
+    private static String inviter(Session session, Invitation invitation) {
+        return maker(session, invitation)
+                + Optional.ofNullable(session.find(Account.class, invitation.createdBy()))
+                        .map(Account::organisationId)
+                        .filter(id -> !id.equals(invitation.organisation().value()))
+                        .map(id -> ", " + session.find(Organisation.class, id).name())
+                        .orElse("");
+    }
+
     private static List<Invitation> unused(Session session, OrganisationId organisation, String login) {
         return session.createQuery(
                         "from Invitation i where i.organisationId = :organisation and i.login = :login and i.usedAt = 0",
@@ -160,7 +170,7 @@ public class Invitations {
                                 .name(),
                         found.guest().login(),
                         found.guest().name(),
-                        maker(session, found))));
+                        inviter(session, found))));
     }
 
     /** Opens the account with this password; the link cannot be used again. */

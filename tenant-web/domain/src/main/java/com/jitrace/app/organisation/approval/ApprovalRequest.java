@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "approval_request")
 public class ApprovalRequest {
+    /** Optional field of a content: what speaks against the request. */
+    public static final String WRONG = "wrong";
+
     public enum State {
         WAITING,
         APPROVED,
@@ -74,8 +77,13 @@ public class ApprovalRequest {
         return CanonicalJson.parse(content.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Key of the text that says what is asked. A request that says what is {@link #WRONG} has a text of its own, with one more argument. */
+    public String textKey() {
+        return "approval.what." + kind + (content().optionalText(WRONG).isPresent() ? ".wrong" : "");
+    }
+
     /**
-     * The arguments of the text {@code approval.what.<kind>}: {0} is the subject, {1}… are the content's texts and numbers in the order of their
+     * The arguments of the text of {@link #textKey}: {0} is the subject, {1}… are the content's texts and numbers in the order of their
      * names.
      */
     public Object[] words() {

@@ -15,6 +15,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -31,6 +32,9 @@ import java.util.Optional;
 public class PackingParts {
     private static final int LABELS_MAX = 2_400;
 
+    /** More than a line of a label has room for. */
+    private static final int LOTS_MAX = 10;
+
     private final PackingItems packing;
     private final NumberingUnits numbers;
     private final Commissioning batches;
@@ -45,6 +49,9 @@ public class PackingParts {
 
     @Inject
     private BaseUrl base;
+
+    @Inject
+    private Supplying supplying;
 
     @Inject
     PackingParts(
@@ -111,13 +118,41 @@ public class PackingParts {
                                         labels.sscc(session, row.getString(1)).orElse(row.getString(1)),
                                         row.getString(2),
                                         row.getInt(3),
-                                        row.getInt(4))));
+                                        row.getInt(4),
+                                        List.of())));
     }
 
     /** The labels of these cases of one batch as PDF; empty when there are none. */
     public Optional<byte[]> labels(String ref) {
         return Optional.of(cases().stream().filter(one -> one.ref().equals(ref)).toList())
                 .filter(some -> !some.isEmpty())
-                .map(some -> CaseLabel.sheets(some, base));
+                .map(some -> CaseLabel.sheets(named(ref, some), base));
+    }
+
+    private List<CaseLabel> named(String ref, List<CaseLabel> cases) {
+        SignedIn who = user.required();
+        String part = supplying.drawn().stream()
+                .filter(one -> one.ref().equals(ref))
+                .map(Supplying.Drawn::name)
+                .findFirst()
+                .orElse("");
+        return databases.of(
+                who.organisation(),
+                session -> cases.stream()
+                        .map(one -> {
+                            List<String> lots = Sql.of(
+                                            "SELECT DISTINCT lot FROM part_record r WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> ''"
+                                                    + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED') ORDER BY lot LIMIT ?",
+                                            ref,
+                                            one.last(),
+                                            one.first(),
+                                            LOTS_MAX)
+                                    .texts(session);
+                            return one.naming(
+                                    lots.isEmpty()
+                                            ? List.of(part, who.organisationName())
+                                            : List.of(part, "LOT " + String.join(", ", lots), who.organisationName()));
+                        })
+                        .toList());
     }
 }

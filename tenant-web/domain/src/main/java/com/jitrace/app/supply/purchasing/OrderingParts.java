@@ -107,16 +107,17 @@ public class OrderingParts {
         if (!isAhead(day)) {
             return Outcome.DAY;
         }
-        NewNotification news = new NewNotification(
-                "part.promised",
-                user.required().organisationName() + " · " + key.number() + " · " + day,
-                "/console/suppliers.xhtml");
+        String subject = user.required().organisationName() + " · " + key.number() + " · " + day;
         return customers
                 .<Outcome>each((session, customer) -> {
                     if (!customer.party().equals(key.party())
                             || change(session, key, Sql.of("promised_day = ?", day.toEpochDay())) != Outcome.DONE) {
                         return List.of();
                     }
+                    NewNotification news = new NewNotification(
+                            find(session, key).orElseThrow().isPromisedLate() ? "part.promised-late" : "part.promised",
+                            subject,
+                            "/console/suppliers.xhtml");
                     Sql.of("SELECT ordered_by FROM part_order WHERE ?", key.condition())
                             .texts(session)
                             .forEach(account -> notifications.tell(session, account, news));

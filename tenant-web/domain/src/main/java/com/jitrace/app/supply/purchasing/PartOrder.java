@@ -71,6 +71,11 @@ public record PartOrder(
         return promised.isPresent();
     }
 
+    /** Whether the order is open and the supplier named a day after the due day. */
+    public boolean isPromisedLate() {
+        return isOpen() && promisedDay().isAfter(due);
+    }
+
     /** The promised day, else the due day. */
     public LocalDate promisedDay() {
         return promised.orElse(due);

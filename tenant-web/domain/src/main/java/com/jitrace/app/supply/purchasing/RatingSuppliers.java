@@ -20,8 +20,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.hibernate.Session;
@@ -29,6 +31,9 @@ import org.hibernate.Session;
 /** Sums up each part number of each supplier. A piece counts for the supplier that drew its code. */
 @ApplicationScoped
 public class RatingSuppliers {
+    /** Most pieces in a list of refused ones. */
+    public static final int REFUSED_PIECES_MAX = 200;
+
     private static final Duration NEW_FOR = Duration.ofDays(7);
     private static final String PLACES = """
         SELECT CASE WHEN status = 'released' AND addressee = ? THEN 'coming'
@@ -38,9 +43,27 @@ public class RatingSuppliers {
     /** Pieces of a part number that a manufacturer holds back or has recalled. */
     public record Stopped(String customer, String part, long held, long recalled) {}
 
-    private record Supply(String party, String supplier, String product, String part, List<String> refs) {}
+    /** A piece that a gate keeps out or sent back, with the first reason against it. */
+    public record RefusedPiece(String ref, int index, Reason reason) {}
 
-    private record Blocked(long held, long recalled, long inStock) {}
+    private record Piece(String ref, int index) {
+        RefusedPiece against(Reason reason) {
+            return new RefusedPiece(ref, index, reason);
+        }
+    }
+
+    private record Supply(String party, String supplier, String product, String part, List<String> refs) {
+        String key() {
+            return party + "-" + product;
+        }
+    }
+
+    /** @param recalled the indices by batch */
+    private record Blocked(long held, Map<String, BitSet> recalled, long inStock) {
+        long recalledPieces() {
+            return recalled.values().stream().mapToLong(BitSet::cardinality).sum();
+        }
+    }
 
     private final Databases databases;
     private final Organisations organisations;
@@ -76,10 +99,11 @@ public class RatingSuppliers {
                     .map(supply -> {
                         Blocked blocked = blocked(session, marks, supply, brand);
                         return new SupplyFigures(
+                                supply.key(),
                                 supply.supplier(),
                                 supply.part(),
                                 whereabouts(session, supply, brand, blocked),
-                                quality(session, supply),
+                                quality(session, supply, blocked),
                                 placed.stream()
                                         .filter(order -> order.key().party().equals(supply.party())
                                                 && order.key().product().equals(supply.product()))
@@ -87,6 +111,27 @@ public class RatingSuppliers {
                     })
                     .toList();
         });
+    }
+
+    /** The pieces behind the number of refused ones, newest first; none for a key that this organisation does not have. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<RefusedPiece> refused(String key) {
+        return databases.of(
+                user.required().organisation(),
+                session -> Sql.of(
+                                "SELECT p.ref, p.item_index, p.refused_for FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
+                                        + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
+                                Sql.ascii(key),
+                                REFUSED_PIECES_MAX)
+                        .list(
+                                session,
+                                row -> GateScan.reasons(row.getString(3)).stream()
+                                        .filter(Reason::isAgainstPart)
+                                        .findFirst()
+                                        .map(new Piece(row.getString(1), row.getInt(2))::against))
+                        .stream()
+                        .flatMap(Optional::stream)
+                        .toList());
     }
 
     /** What the signed-in supplier's manufacturers hold back or have recalled of its parts. It is not told where they are. */
@@ -112,7 +157,7 @@ public class RatingSuppliers {
             return supplies(session, Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
                     .map(supply -> {
                         Blocked blocked = blocked(session, marks, supply, customer.brandParty());
-                        return new Stopped(customer.name(), supply.part(), blocked.held(), blocked.recalled());
+                        return new Stopped(customer.name(), supply.part(), blocked.held(), blocked.recalledPieces());
                     })
                     .filter(one -> one.held() + one.recalled() > 0)
                     .toList();
@@ -137,7 +182,7 @@ public class RatingSuppliers {
 
     private Blocked blocked(Session session, BlockedParts marks, Supply supply, String brand) {
         long held = 0;
-        long recalled = 0;
+        Map<String, BitSet> recalled = new TreeMap<>();
         long inStock = 0;
         for (String ref : supply.refs()) {
             for (Run run : marks.mayConcern(supply.product(), ref) ? model.runs(session, ref) : List.<Run>of()) {
@@ -145,7 +190,9 @@ public class RatingSuppliers {
                 if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED)
                         .contains(state.status())) {
                     held += marks.held(ref, run).cardinality();
-                    recalled += marks.recalled(supply.product(), ref, run).cardinality();
+                    marks.recalled(supply.product(), ref, run).stream()
+                            .forEach(bit -> recalled.computeIfAbsent(ref, first -> new BitSet())
+                                    .set(run.first() + bit));
                 }
                 if (state.status().equals(ItemState.RELEASED)
                         && state.custodian().equals(brand)
@@ -182,9 +229,9 @@ public class RatingSuppliers {
                 sentBack);
     }
 
-    private static SupplyFigures.Quality quality(Session session, Supply supply) {
+    private static SupplyFigures.Quality quality(Session session, Supply supply, Blocked blocked) {
         Map<String, Long> judged = Sql.of(
-                        "SELECT refused_for, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY refused_for",
+                        "SELECT IF(state = 'IN', '', refused_for) AS against_it, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY against_it",
                         supply.refs())
                 .sums(session);
         Map<Reason, Long> refused = new TreeMap<>();
@@ -196,6 +243,22 @@ public class RatingSuppliers {
                 judged.values().stream().mapToLong(Long::longValue).sum(),
                 refused.entrySet().stream()
                         .map(one -> new SupplyFigures.Refused(one.getKey(), one.getValue()))
-                        .toList());
+                        .toList(),
+                blocked.recalled().entrySet().stream()
+                        .mapToLong(batch -> accepted(session, batch.getKey(), batch.getValue()))
+                        .sum());
+    }
+
+    /** How many of these pieces of a batch came in. */
+    private static long accepted(Session session, String ref, BitSet pieces) {
+        return Sql.of(
+                        "SELECT item_index FROM receiving_part WHERE ref = ? AND state = 'IN' AND item_index BETWEEN ? AND ?",
+                        ref,
+                        pieces.nextSetBit(0),
+                        pieces.length() - 1)
+                .list(session, row -> row.getInt(1))
+                .stream()
+                .filter(pieces::get)
+                .count();
     }
 }

@@ -8,9 +8,11 @@ import java.util.Optional;
 /**
  * The numbers for one part number of one supplier, in pieces.
  *
+ * @param key names the pair for {@link RatingSuppliers#refused}
  * @param partner the name of the other side
  */
-public record SupplyFigures(String partner, String part, Whereabouts pieces, Quality quality, List<PartOrder> orders) {
+public record SupplyFigures(
+        String key, String partner, String part, Whereabouts pieces, Quality quality, List<PartOrder> orders) {
     /**
      * Where the pieces are; no piece is in two of these.
      *
@@ -23,9 +25,10 @@ public record SupplyFigures(String partner, String part, Whereabouts pieces, Qua
      * What was found.
      *
      * @param judged pieces that a gate accepted or refused
-     * @param refusals pieces by the first reason against them, also when a person let them in afterwards
+     * @param refusals pieces by the first reason against them; not those that came in afterwards
+     * @param recalled pieces that came in and are recalled now
      */
-    public record Quality(long judged, List<Refused> refusals) {
+    public record Quality(long judged, List<Refused> refusals, long recalled) {
         public long refused() {
             return refusals.stream().mapToLong(Refused::pieces).sum();
         }
@@ -44,14 +47,14 @@ public record SupplyFigures(String partner, String part, Whereabouts pieces, Qua
                 .sum();
     }
 
-    /** 0 to 100: the mean of the share of judged pieces that were not refused and the share of due pieces that came in time; empty without both. */
+    /** 0 to 100: the mean of the share of judged pieces that are neither refused nor recalled and the share of due pieces that came in time; empty without both. */
     public Optional<Integer> score() {
         List<PartOrder> due = orders.stream()
                 .filter(order -> order.state() == PartOrder.State.LATE || order.state() == PartOrder.State.DELIVERED)
                 .toList();
         List<Double> shares = new ArrayList<>();
         if (quality.judged() > 0) {
-            shares.add(100.0 * (quality.judged() - quality.refused()) / quality.judged());
+            shares.add(100.0 * (quality.judged() - quality.refused() - quality.recalled()) / quality.judged());
         }
         if (!due.isEmpty()) {
             shares.add(100.0

@@ -38,6 +38,9 @@ public class SendingClaims {
         NO_SUPPLIER
     }
 
+    /** Where a notice stands with one supplier. */
+    public record Standing(String supplier, Claim.State state) {}
+
     private final Databases databases;
     private final ReadModel model;
     private final Customers customers;
@@ -117,5 +120,23 @@ public class SendingClaims {
         return databases.of(
                 user.required().organisation(),
                 session -> Claim.list(session, Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice))));
+    }
+
+    /** What each supplier did last, by the ids of the notices that were sent. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public Map<String, List<Standing>> standings() {
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> Sql.of(
+                                        "SELECT c.notice_id, s.name, c.state FROM quality_claim c JOIN partner s ON s.party_id = c.party_id ORDER BY s.name")
+                                .list(
+                                        session,
+                                        row -> Map.entry(
+                                                row.getString(1),
+                                                new Standing(row.getString(2), Claim.State.valueOf(row.getString(3))))))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 }

@@ -20,7 +20,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class ClearingGates {
-    private static final Pattern PART = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
+    static final Pattern PART = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
     private static final NotCleared GONE = new NotCleared("receiving.not-lying");
 
     public sealed interface Outcome permits Cleared, NotCleared {}

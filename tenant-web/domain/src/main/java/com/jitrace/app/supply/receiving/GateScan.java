@@ -144,6 +144,11 @@ public class GateScan {
                 : Arrays.stream(reasons.split(" ")).map(Reason::valueOf).toList();
     }
 
+    /** Whether a part was measured out of its unit and nothing speaks against it; it comes in with the unit. */
+    public boolean isGoodSample() {
+        return ref != null && !measured.isEmpty() && reasons().equals(List.of(Reason.IN_UNIT));
+    }
+
     GateDecision judged() {
         return new GateDecision(decision, reasons());
     }

@@ -83,9 +83,14 @@ public class ListingAside {
             return isUnit() && !reasons.contains(Reason.PUT_ASIDE);
         }
 
-        /** Whether it came out of a unit and must be scanned by itself before it can be let in. */
-        public boolean needsScan() {
-            return !isUnit() && scan.isEmpty() && GateDecision.because(reasons).isOverridable();
+        /** What a request to let it in names: its decision, the part if it came out of a unit without one, or "" when none can be made. */
+        public String letInBy() {
+            return scan.isEmpty()
+                            && !isUnit()
+                            && state == PartState.ASIDE
+                            && GateDecision.because(reasons).isOverridable()
+                    ? goods
+                    : scan;
         }
     }
 

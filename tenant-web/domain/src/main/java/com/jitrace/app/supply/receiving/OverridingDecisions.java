@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,6 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -25,6 +28,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class OverridingDecisions implements Decidable {
     static final String KIND = "receiving.override";
+    private static final int FINDINGS_SHOWN_MAX = 5;
 
     public sealed interface Asking permits Asked, NotAsked {}
 
@@ -61,7 +65,7 @@ public class OverridingDecisions implements Decidable {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Asking ask(String scan, String words) {
-        if (words.isBlank() || words.length() > DecisionRecord.WORDS_CHARACTERS_MAX) {
+        if (!isReason(words)) {
             return new NotAsked("receiving.words");
         }
         SignedIn who = user.required();
@@ -75,16 +79,75 @@ public class OverridingDecisions implements Decidable {
             if (trouble.isPresent()) {
                 return new NotAsked(trouble.get());
             }
+            PartItem item = found.item().orElseThrow();
             CanonicalJson content = CanonicalJson.EMPTY
                     .with("brandParty", self.brandParty())
                     .with("parties", List.copyOf(self.parties()))
                     .with("scan", scan)
-                    .with("words", words.strip());
-            PartItem item = found.item().orElseThrow();
+                    .with("words", words.strip())
+                    .with(ApprovalRequest.WRONG, wrong(session, self, item));
             String subject = item.ref() + "/" + item.index();
             return new Asked(
                     persons.ask(session, new Question(KIND, subject, content)).id());
         });
+    }
+
+    /** The same for a part (ref/index) that came out of an opened unit, and so has no decision of its own: its gate judges it first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+    public Asking askForPart(String goods, String words) {
+        Matcher name = ClearingGates.PART.matcher(goods);
+        if (!isReason(words) || !name.matches()) {
+            return new NotAsked(name.matches() ? "receiving.words" : "receiving.no-scan");
+        }
+        OwnParties self = finding.self(user.required().organisation());
+        Optional<GateScan> judged = databases.of(self.organisation(), session -> {
+            DecisionLog.lock(session);
+            return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
+                    .filter(part -> part.standing().state() == PartState.ASIDE)
+                    .flatMap(part -> judge(session, self, part));
+        });
+        return judged.map(scan -> ask(scan.id(), words)).orElseGet(() -> new NotAsked("receiving.override-old"));
+    }
+
+    /** Stores the gate's decision about a part that lies there, if a second person can overrule it. */
+    private Optional<GateScan> judge(Session session, OwnParties self, KnownPart part) {
+        String gate = session.find(GateScan.class, part.standing().scan()).gateId();
+        GateDecision decision = part.decision(new GateParts(session).expectation(gate));
+        return DecisionLog.hold(session, gate)
+                .filter(open -> decision.isOverridable())
+                .map(open -> register.enter(
+                        session,
+                        open,
+                        self.brandParty(),
+                        user.required(),
+                        new DecisionLog.Entry(
+                                register.later(
+                                        part.item().ref() + "/" + part.item().index(), ""),
+                                Optional.of(part.item()),
+                                decision,
+                                List.of(part.becomes(PartState.ASIDE, decision.reasons())),
+                                "",
+                                "")));
+    }
+
+    private static boolean isReason(String words) {
+        return !words.isBlank() && words.length() <= DecisionRecord.WORDS_CHARACTERS_MAX;
+    }
+
+    /** For the second person, in no language: the part number, and each deviating value with the specified one. */
+    private String wrong(Session session, OwnParties self, PartItem item) {
+        String values =
+                finding.now(session, self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
+                        .map(Finding::deviation)
+                        .map(one -> one.name() + " " + (one.found().isEmpty() ? "–" : one.found()) + " ("
+                                + one.expected() + ")")
+                        .distinct()
+                        .limit(FINDINGS_SHOWN_MAX)
+                        .collect(Collectors.joining("; "));
+        String name = String.join(
+                "",
+                Sql.of("SELECT name FROM product WHERE id = ?", item.product()).texts(session));
+        return values.isEmpty() ? name : name + ", " + values;
     }
 
     /** Key of a text that says why this decision cannot be overruled now; empty when it can. */

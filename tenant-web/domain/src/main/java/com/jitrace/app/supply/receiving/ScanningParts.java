@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Measured;
 import com.jitrace.app.supply.part.Specification;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Decides about scanned parts and units at a receiving gate, stores each decision, and sends the receipts of accepted ones to the chain. */
@@ -26,6 +28,9 @@ import org.hibernate.Session;
 public class ScanningParts {
     /** Scans that are older than this, or from the future, get the present time, because the chain would refuse theirs. */
     private static final long AGE_MILLIS_MAX = 71 * 3_600_000L;
+
+    /** Most part numbers of a unit that an answer names. */
+    private static final int NAMES_MAX = 5;
 
     /** The result of one scan. */
     public sealed interface Answer permits Decided, MeasurementsAsked, NoGate {}
@@ -35,11 +40,18 @@ public class ScanningParts {
      *
      * @param toMeasure how many parts of a unit must still be measured
      * @param again whether the same scan was sent before and this is its first decision
+     * @param product the names of the scanned part numbers, or ""
      */
-    public record Decided(GateScan scan, List<Finding> findings, long toMeasure, boolean again) implements Answer {}
+    public record Decided(GateScan scan, List<Finding> findings, long toMeasure, boolean again, String product)
+            implements Answer {
+        private Decided naming(String names) {
+            return new Decided(scan, findings, toMeasure, again, names);
+        }
+    }
 
     /** No decision yet: this part belongs to the sample and must be measured first. */
-    public record MeasurementsAsked(String clientId, PartItem item, Specification specification) implements Answer {}
+    public record MeasurementsAsked(String clientId, PartItem item, Specification specification, String product)
+            implements Answer {}
 
     /** The organisation has no such gate, or it is closed. */
     public record NoGate() implements Answer {}
@@ -101,9 +113,15 @@ public class ScanningParts {
      * @param otherwise what the scanned text is when it names neither a part nor a unit
      * @param part the part of this organisation that was scanned, or none
      * @param unit if a unit's label was scanned that this organisation knows
+     * @param product the names of the part numbers, or ""
      */
     private record Seen(
-            long height, ScanFacts otherwise, List<KnownPart> part, Expectation expected, Optional<KnownUnit> unit) {}
+            long height,
+            ScanFacts otherwise,
+            List<KnownPart> part,
+            Expectation expected,
+            Optional<KnownUnit> unit,
+            String product) {}
 
     private String clientId(ScanRequest scan) {
         return scan.clientId().orElseGet(() -> OrganisationId.random(chance).value());
@@ -124,7 +142,24 @@ public class ScanningParts {
                 item.map(found -> finding.certified(session, asked.self(), found.ref(), found.index()))
                         .orElse(List.of()),
                 new GateParts(session).expectation(gate),
-                unit);
+                unit,
+                names(
+                        session,
+                        Stream.concat(
+                                item.stream(),
+                                unit.stream()
+                                        .flatMap(found -> found.parts().stream())
+                                        .map(KnownPart::item))));
+    }
+
+    private static String names(Session session, Stream<PartItem> parts) {
+        List<String> products = parts.map(PartItem::product).distinct().toList();
+        return products.isEmpty()
+                ? ""
+                : String.join(
+                        ", ",
+                        Sql.of("SELECT name FROM product WHERE id IN (?) ORDER BY name LIMIT ?", products, NAMES_MAX)
+                                .texts(session));
     }
 
     private Answer one(Session session, ReceivingGate gate, Asked asked, Seen seen) {
@@ -134,7 +169,7 @@ public class ScanningParts {
                 .setParameter("id", asked.clientId())
                 .uniqueResultOptional();
         if (earlier.isPresent()) {
-            return new Decided(earlier.get(), List.of(), 0, true);
+            return new Decided(earlier.get(), List.of(), 0, true, seen.product());
         }
         return judge(session, gate, asked, seen);
     }
@@ -157,7 +192,8 @@ public class ScanningParts {
         ScanRules rules = new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan());
         if (seen.unit().isPresent()) {
             KnownUnit unit = seen.unit().get().completed(memory, seen.height());
-            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit));
+            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit))
+                    .naming(seen.product());
         }
         if (seen.part().isEmpty()) {
             GateDecision unknown = GateDecision.of(seen.otherwise(), seen.expected())
@@ -167,15 +203,16 @@ public class ScanningParts {
         KnownPart part = memory.complete(seen.part(), seen.height()).getFirst();
         Optional<Specification> question = rules.question(part);
         if (question.isEmpty()) {
-            return store(session, gate, asked, Optional.of(part.item()), rules.of(part));
+            return store(session, gate, asked, Optional.of(part.item()), rules.of(part))
+                    .naming(seen.product());
         }
         if (part.unit().isEmpty()) {
             memory.awaitMeasurement(gate, part, clock.millis());
         }
-        return new MeasurementsAsked(asked.clientId(), part.item(), question.get());
+        return new MeasurementsAsked(asked.clientId(), part.item(), question.get(), seen.product());
     }
 
-    private Answer store(
+    private Decided store(
             Session session, ReceivingGate gate, Asked asked, Optional<GateArrival> arrival, ScanRules.Ruling ruling) {
         GateScan scan = register.enter(
                 session,
@@ -183,7 +220,7 @@ public class ScanningParts {
                 asked.self().brandParty(),
                 asked.who(),
                 new DecisionLog.Entry(kept(asked), arrival, ruling.decision(), ruling.parts(), "", ""));
-        return new Decided(scan, ruling.findings(), ruling.toMeasure(), false);
+        return new Decided(scan, ruling.findings(), ruling.toMeasure(), false, "");
     }
 
     private DecisionRecord.Scan kept(Asked asked) {

@@ -163,6 +163,11 @@ public class ItemEvent {
         return author;
     }
 
+    /** Whether it is a shipment to its own author, with which a gate keeps parts of an opened unit out of the stock. */
+    public boolean isKeptAtGate() {
+        return act.equals("ship") && author.equals(toParty);
+    }
+
     public String toParty() {
         return toParty;
     }

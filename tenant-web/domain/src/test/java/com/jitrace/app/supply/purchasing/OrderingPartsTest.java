@@ -5,6 +5,7 @@ import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.supply.purchasing.OrderingParts.Outcome;
@@ -16,7 +17,9 @@ import com.jitrace.app.supply.quality.HandlingNotices;
 import com.jitrace.app.supply.quality.SendingClaims;
 import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.supply.receiving.HoldingParts;
+import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.supply.receiving.PartHold;
+import com.jitrace.app.supply.receiving.Reason;
 import com.jitrace.app.supply.receiving.Sampling;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestWorks;
@@ -63,6 +66,13 @@ class OrderingPartsTest {
                         .late())
                 .isEqualTo(2);
         works.supplier(OrderingParts.class, it -> it.promise(key("C"), today.plusDays(12)));
+        assertThat(works.admin(OrderingParts.class, OrderingParts::placed))
+                .filteredOn(PartOrder::isPromisedLate)
+                .extracting(PartOrder::key)
+                .containsExactly(key("C"));
+        assertThat(works.admin(Notifications.class, Notifications::unseen))
+                .extracting(Notification::kind)
+                .contains("part.promised-late");
         works.register(0, 8, "L-7", GOOD);
         works.register(9, 9, "", THICK);
         works.ship(0, 9);
@@ -87,6 +97,28 @@ class OrderingPartsTest {
         assertThat(works.supplier(Notifications.class, Notifications::unseen).stream()
                         .map(Notification::kind))
                 .contains("part.ordered", "part.order-cancelled", "quality.claimed");
+    }
+
+    @Test
+    void aPartThatIsLetInIsNotRefusedAnyMore() {
+        works.register(0, 1, "", THICK);
+        works.ship(0, 1);
+        String gate = works.gate(Sampling.NOTHING);
+        IntStream.of(0, 1).forEach(index -> works.scan(gate, works.code(index)));
+        assertThat(works.admin(RatingSuppliers.class, RatingSuppliers::all)
+                        .getFirst()
+                        .score())
+                .contains(0);
+        OverridingDecisions.Asked asked = (OverridingDecisions.Asked)
+                works.clerk(OverridingDecisions.class, it -> it.askForPart(works.ref + "/0", "it fits"));
+        works.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
+        works.settle();
+        SupplyFigures figures =
+                works.admin(RatingSuppliers.class, RatingSuppliers::all).getFirst();
+        assertThat(figures.score()).contains(50);
+        List<RatingSuppliers.RefusedPiece> refused =
+                works.admin(RatingSuppliers.class, it -> it.refused(figures.key()));
+        assertThat(refused).containsExactly(new RatingSuppliers.RefusedPiece(works.ref, 1, Reason.OUT_OF_TOLERANCE));
     }
 
     private void aNoticeIsAnsweredByItsSupplierAndByNoOther() {
@@ -121,6 +153,9 @@ class OrderingPartsTest {
         works.supplier(AnsweringClaims.class, it -> it.answer(id, true, "a worn mould"));
         works.supplier(AnsweringClaims.class, it -> it.answer(id, false, "on second thought"));
         assertThat(claim(notice).state()).isEqualTo(Claim.State.ACCEPTED);
+        assertThat(works.admin(SendingClaims.class, SendingClaims::standings).get(notice))
+                .extracting(SendingClaims.Standing::state)
+                .containsExactly(Claim.State.ACCEPTED);
         works.admin(HandlingNotices.class, it -> it.close(notice, "replaced"));
         assertThat(works.supplier(AnsweringClaims.class, AnsweringClaims::all)
                         .getFirst()

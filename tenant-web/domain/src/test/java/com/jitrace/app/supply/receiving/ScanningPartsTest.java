@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.capture.CorrectingRecords;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.testing.TestWorks;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +120,33 @@ class ScanningPartsTest {
         assertThat(history).extracting(GateScan::decision).containsExactly(Decision.ACCEPT);
     }
 
+    @Test
+    void aPartOfAnOpenedCaseIsLetInWithoutAnotherScanAndTheSecondPersonSeesItsValues() {
+        TestWorks works = new TestWorks(2);
+        works.register(0, 0, "", GOOD);
+        works.register(1, 1, "", THICK);
+        String label = works.pack(0, 1, 2).getFirst();
+        works.ship(0, 1);
+        works.scan(works.gate(Sampling.NOTHING), label);
+        String unit =
+                works.clerk(ListingAside.class, it -> it.page(1)).getFirst().goods();
+        works.clerk(ClearingGates.class, it -> it.open(unit));
+        String part =
+                works.clerk(ListingAside.class, it -> it.page(1)).getFirst().letInBy();
+        OverridingDecisions.Asking accepted =
+                works.clerk(OverridingDecisions.class, it -> it.askForPart(works.ref + "/0", "it is in"));
+        assertThat(accepted).isInstanceOf(OverridingDecisions.NotAsked.class);
+        OverridingDecisions.Asked asked = (OverridingDecisions.Asked)
+                works.clerk(OverridingDecisions.class, it -> it.askForPart(part, "it fits"));
+        ApprovalRequest request = works.admin(TwoPersons.class, TwoPersons::all).getFirst();
+        assertThat(Texts.in(Language.ENGLISH).say(request.textKey(), request.words()))
+                .contains("Seal, thickness 2.61 mm (2.50 ")
+                .endsWith("Why: it fits");
+        works.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
+        works.settle();
+        assertThat(works.holder(1)).isEqualTo(works.makerParty);
+    }
+
     private static ClearingGates.Outcome sendBack(String goods, String words) {
         return WORKS.clerk(ClearingGates.class, it -> it.sendBack(goods, words));
     }
@@ -154,12 +184,12 @@ class ScanningPartsTest {
 
     @Test
     void casesComeInBySampleAreOpenedOrGoBackWhole() throws IOException {
-        WORKS.register(30, 59, "", GOOD);
+        WORKS.register(30, 59, "批-7", GOOD);
         List<String> cases = WORKS.pack(30, 59, 10);
         try (PDDocument labels = Loader.loadPDF(
                 WORKS.supplier(PackingParts.class, it -> it.labels(WORKS.ref)).orElseThrow())) {
             assertThat(new PDFTextStripper().getText(labels).replaceAll("\\s", ""))
-                    .contains("(00)" + cases.get(1) + WORKS.ref + "41-50");
+                    .contains("(00)" + cases.get(1) + WORKS.ref + "41-50" + "Seal" + "LOT批-7" + "Seals");
         }
         WORKS.ship(30, 59);
         String gate = WORKS.gate(new Sampling(Sampling.Plan.EVERY, 10));

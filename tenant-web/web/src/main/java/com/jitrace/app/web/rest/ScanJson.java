@@ -105,6 +105,7 @@ final class ScanJson {
                             .add("by", one.byMaker() ? "maker" : "gate")));
             return of(decided.scan())
                     .add("deviations", deviations)
+                    .add("product", decided.product())
                     .add("toMeasure", decided.toMeasure())
                     .add(
                             "keyboard",
@@ -119,6 +120,7 @@ final class ScanJson {
             return JsonFactory.object()
                     .add("client", asked.clientId())
                     .add("decision", "MEASURE")
+                    .add("product", asked.product())
                     .add("item", asked.item().ref() + "/" + asked.item().index())
                     .add("measure", wanted);
         }
@@ -150,6 +152,7 @@ final class ScanJson {
                 .addAll(unit(scan))
                 .add("decision", scan.decision().name())
                 .add("reasons", reasons)
+                .add("goodSample", scan.isGoodSample())
                 .add("words", scan.words())
                 .add("overrules", scan.overrules())
                 .add("document", scan.doc())

@@ -38,8 +38,8 @@ class ItemPageTest {
                 "记录显示已售出：2026年10月5日，法国法兰西岛Paris。若作为新品出售，请勿购买；若为二手，请向卖家索取所有权证明链接。");
         assertSays(
                 State.RECALLED,
-                "Recalled: stop using this product. Lot L-19, The cork leaks. Bring the bottle back.",
-                "产品召回：请停止使用。批号L-19，The cork leaks。Bring the bottle back。");
+                "Recalled: stop using this product. Lot L-19: The cork leaks. Bring the bottle back.",
+                "产品召回：请停止使用。批号L-19：The cork leaks。Bring the bottle back。");
         assertSays(
                 State.REPEATED,
                 "Checked before: 7 times in 3 regions, first in October 2026. If you just opened a sealed pack, stop"

@@ -11,19 +11,22 @@ import jakarta.inject.Named;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Edits a product's bill of material line by line; every save is a new version. */
+/** Edits a product's bill of material several lines at a time; every save is a new version. */
 @Named
 @RequestScoped
 public class BillPage {
+    private static final int FURTHER_LINES = 5;
+
     private final DesigningProducts designing;
     private final TraceNames names;
     private final Shell shell;
     private String product = "";
-    private String part = "";
-    private String quantity = "1";
-    private String tracing = Tracing.PIECE.name();
+    private final BillLineForm first = new BillLineForm();
+    private final List<BillLineForm> further =
+            Stream.generate(BillLineForm::new).limit(FURTHER_LINES).toList();
     private boolean shown;
     private @Nullable Optional<Bill> bill;
 
@@ -81,14 +84,22 @@ public class BillPage {
         return Tracing.values();
     }
 
-    /** Adds the line, or replaces the one with the same part number. */
+    /** Adds the lines as one version; each replaces the one with the same part number. */
     public @Nullable String save() {
-        if (!quantity.trim().matches("[1-9][0-9]{0,6}") || Long.parseLong(quantity.trim()) > Bill.QUANTITY_MAX) {
-            return shell.refuse(shell.say("assembly.quantity"));
+        List<Bill.Line> added = new ArrayList<>();
+        for (BillLineForm form : Stream.concat(
+                        Stream.of(first),
+                        further.stream().filter(one -> !one.getPart().isEmpty()))
+                .toList()) {
+            Optional<Bill.Line> line = form.line(shown);
+            if (line.isEmpty()) {
+                return shell.refuse(shell.say("assembly.quantity"));
+            }
+            added.add(line.get());
         }
-        List<Bill.Line> lines = without(part);
-        lines.add(new Bill.Line(
-                part, Long.parseLong(quantity.trim()), Tracing.named(tracing).orElse(Tracing.PIECE), shown));
+        List<Bill.Line> lines = new ArrayList<>(bill().map(Bill::lines).orElse(List.of()));
+        lines.removeIf(line -> added.stream().anyMatch(one -> one.part().equals(line.part())));
+        lines.addAll(added);
         return save(lines);
     }
 
@@ -124,20 +135,12 @@ public class BillPage {
         return product;
     }
 
-    public String getPart() {
-        return part;
+    public BillLineForm getFirst() {
+        return first;
     }
 
-    public void setPart(@Nullable String part) {
-        this.part = part == null ? "" : part;
-    }
-
-    public String getQuantity() {
-        return quantity;
-    }
-
-    public void setQuantity(@Nullable String quantity) {
-        this.quantity = quantity == null ? "" : quantity;
+    public List<BillLineForm> getFurther() {
+        return further;
     }
 
     public boolean isShown() {
@@ -146,13 +149,5 @@ public class BillPage {
 
     public void setShown(boolean shown) {
         this.shown = shown;
-    }
-
-    public String getTracing() {
-        return tracing;
-    }
-
-    public void setTracing(@Nullable String tracing) {
-        this.tracing = tracing == null ? "" : tracing;
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.receiving.PartHold;
 import com.jitrace.app.supply.trace.Node;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -41,7 +42,7 @@ public class DecisionsView {
 
     /** Oldest first. */
     List<Line> of(Node.Items item) {
-        if (READERS.stream().noneMatch(user.required()::has)) {
+        if (!isReader()) {
             return List.of();
         }
         String ref = item.items().ref();
@@ -62,10 +63,35 @@ public class DecisionsView {
         return lines;
     }
 
+    private boolean isReader() {
+        return READERS.stream().anyMatch(user.required()::has);
+    }
+
+    /** What a step of a journey was. The chain has a gate's decisions as observations, and parts that stay there as a shipment to oneself. */
+    String what(ItemEvent step) {
+        if (step.isKeptAtGate()) {
+            return shell.say("way.kept-at-gate");
+        }
+        List<GateScan> known =
+                step.act().equals("observe") && isReader() ? scans.about(step.ref(), step.first()) : List.of();
+        return known.stream()
+                .filter(scan -> scan.outboxId() > 0 && scan.scannedAt() == step.capturedAt())
+                .findFirst()
+                .map(this::what)
+                .orElseGet(() -> shell.say("act." + step.act()));
+    }
+
+    private String what(GateScan scan) {
+        return shell.say(
+                scan.unit().isPresent() ? "receiving.of-unit" : "receiving.of-part",
+                shell.say(scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));
+    }
+
     private Line line(GateScan scan) {
-        String decision = shell.say("deliveries." + scan.decision());
         List<String> details = new ArrayList<>();
-        scan.reasons().forEach(reason -> details.add(shell.say("receiving.reason." + reason)));
+        if (!scan.isGoodSample()) {
+            scan.reasons().forEach(reason -> details.add(shell.say("receiving.reason." + reason)));
+        }
         scan.unit().stream()
                 .flatMap(unit -> unit.troubles().stream())
                 .forEach(some -> details.add(shell.say("receiving.kept-out", some.shown())));
@@ -73,10 +99,6 @@ public class DecisionsView {
         if (!scan.words().isEmpty()) {
             details.add(scan.words());
         }
-        return new Line(
-                scan.decidedAt(),
-                shell.say(scan.unit().isPresent() ? "receiving.of-unit" : "receiving.of-part", decision),
-                scan.decidedByName(),
-                String.join(" · ", details));
+        return new Line(scan.decidedAt(), what(scan), scan.decidedByName(), String.join(" · ", details));
     }
 }

@@ -225,9 +225,9 @@ public class ItemViewPage {
                 .mapToObj(i -> {
                     ItemEvent event = journey.get(i);
                     return new Step(
-                            shell.say("act." + event.act()),
+                            ways.what(event),
                             who(event.author()),
-                            who(event.toParty()),
+                            event.isKeptAtGate() ? "" : who(event.toParty()),
                             event.region().isEmpty() ? "" : phrases.region(event.region()),
                             event.happenedAt(),
                             jumps.getOrDefault(i, ""));

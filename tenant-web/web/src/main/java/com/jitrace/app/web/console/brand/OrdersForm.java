@@ -91,7 +91,10 @@ public class OrdersForm {
     }
 
     public @Nullable String promise() {
-        return tell(onDay(promised -> ordering.promise(chosen(), promised)), "purchasing.promised");
+        OrderingParts.Outcome outcome = onDay(promised -> ordering.promise(chosen(), promised));
+        boolean late =
+                ordering.received().stream().anyMatch(order -> order.key().equals(chosen()) && order.isPromisedLate());
+        return tell(outcome, late ? "purchasing.promised-late" : "purchasing.promised");
     }
 
     private OrderingParts.Outcome onDay(Function<LocalDate, OrderingParts.Outcome> change) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.Measured;
@@ -44,6 +45,10 @@ public class PartRecordsPage {
     private boolean withDeviations;
     private Map<String, String> values = new HashMap<>();
     private final PlaceForm place = new PlaceForm();
+
+    @Inject
+    private LastPlaces places;
+
     private @Nullable Part paper;
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<PartFilesForm.Row> drawings;
@@ -59,6 +64,7 @@ public class PartRecordsPage {
 
     @PostConstruct
     void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
         String named = shell.parameter("part");
         offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
     }
@@ -144,6 +150,7 @@ public class PartRecordsPage {
         if (place.unread()) {
             return outcome.noPlace(place);
         }
+        place.where().ifPresent(places::keep);
         Optional<String> trouble = certificateTrouble();
         if (trouble.isPresent()) {
             return shell.refuse(trouble.get());

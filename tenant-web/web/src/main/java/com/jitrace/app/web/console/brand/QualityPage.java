@@ -14,6 +14,8 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists quality notices and creates new ones. */
@@ -45,23 +47,33 @@ public class QualityPage {
         this.shell = shell;
     }
 
-    public record Row(String id, String about, String severity, String from, String when, String state) {}
+    public record Row(
+            String id, String about, String severity, String from, String when, String state, List<String> answers) {}
 
     public List<Row> rows() {
         if (rows == null) {
-            rows = reading.all().stream().map(this::row).toList();
+            Map<String, List<SendingClaims.Standing>> standings =
+                    Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(user.required()::has)
+                            ? claims.standings()
+                            : Map.of();
+            rows = reading.all().stream()
+                    .map(notice -> row(notice, standings.getOrDefault(notice.id(), List.of())))
+                    .toList();
         }
         return rows;
     }
 
-    private Row row(QualityNotice notice) {
+    private Row row(QualityNotice notice, List<SendingClaims.Standing> standings) {
         return new Row(
                 notice.id(),
                 notice.about(),
                 shell.say("quality.severity." + notice.finding().severity()),
                 notice.fromParty().isEmpty() ? notice.writtenByName() : names.party(notice.fromParty()),
                 shell.minute(notice.enteredAt()),
-                shell.say("quality.state." + notice.state()));
+                shell.say("quality.state." + notice.state()),
+                standings.stream()
+                        .map(one -> one.supplier() + ": " + shell.say("quality.claim." + one.state()))
+                        .toList());
     }
 
     public boolean isGiver() {

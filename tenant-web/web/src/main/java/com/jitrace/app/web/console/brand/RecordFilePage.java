@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.supply.part.ImportingRecords;
 import com.jitrace.app.supply.part.RecordFault;
 import com.jitrace.app.supply.part.Supplying;
@@ -7,6 +8,7 @@ import com.jitrace.app.table.ColumnReading;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
@@ -32,6 +34,10 @@ public class RecordFilePage {
     private final Here here;
     private final Shell shell;
     private final PlaceForm place = new PlaceForm();
+
+    @Inject
+    private LastPlaces places;
+
     private @Nullable Part file;
     private boolean leaveOut;
     private boolean withDeviations;
@@ -45,6 +51,11 @@ public class RecordFilePage {
         this.outcome = outcome;
         this.here = here;
         this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     private String id() {
@@ -74,6 +85,7 @@ public class RecordFilePage {
         if (place.unread()) {
             return outcome.noPlace(place);
         }
+        place.where().ifPresent(places::keep);
         ImportingRecords.Outcome result =
                 importing.commit(id(), new ImportingRecords.Wish(leaveOut, withDeviations, place.where()));
         return result instanceof ImportingRecords.NotTaken not
@@ -163,7 +175,7 @@ public class RecordFilePage {
                                     : fault.expected());
                     return fault.kind() == RecordFault.Kind.UNKNOWN_CHARACTERISTIC
                                     || (fault.kind() == RecordFault.Kind.MISSING && column < 0)
-                            ? new TableForm.FaultyCell(0, -1, fault.subject(), "", advice)
+                            ? new TableForm.FaultyCell(0, column, fault.subject(), "", advice)
                             : new TableForm.FaultyCell(
                                     run.lines().get(fault.row() - 1), column, fault.subject(), fault.value(), advice);
                 })

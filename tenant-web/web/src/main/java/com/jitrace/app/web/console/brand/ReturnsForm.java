@@ -1,8 +1,11 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.supply.purchasing.RatingSuppliers;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -14,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ReturnsForm {
     private final PlaceForm place = new PlaceForm();
+
+    @Inject
+    private LastPlaces places;
+
     private @Nullable List<TakingPartsBack.Parcel> coming;
     private @Nullable List<RatingSuppliers.Stopped> stopped;
 
@@ -21,13 +28,20 @@ public class ReturnsForm {
     private final RatingSuppliers rating;
     private final MovementOutcome outcome;
     private final Here here;
+    private final Shell shell;
 
     @Inject
-    ReturnsForm(TakingPartsBack returns, RatingSuppliers rating, MovementOutcome outcome, Here here) {
+    ReturnsForm(TakingPartsBack returns, RatingSuppliers rating, MovementOutcome outcome, Here here, Shell shell) {
+        this.shell = shell;
         this.returns = returns;
         this.rating = rating;
         this.outcome = outcome;
         this.here = here;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     public List<TakingPartsBack.Parcel> coming() {
@@ -45,6 +59,7 @@ public class ReturnsForm {
     }
 
     public @Nullable String arrived() {
+        place.where().ifPresent(places::keep);
         return place.unread()
                 ? outcome.noPlace(place)
                 : outcome.tell("deliveries", "receive", returns.arrived(here.text("row"), place.where()));

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.capture.PackingIntoCases;
 import com.jitrace.app.goods.capture.Recorded;
@@ -9,6 +10,7 @@ import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.part.RegisteringParts;
 import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
@@ -49,6 +51,10 @@ public class SuppliesPage {
     private String to = "";
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
+
+    @Inject
+    private LastPlaces places;
+
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<Supplying.Drawn> drawn;
 
@@ -59,6 +65,11 @@ public class SuppliesPage {
         this.moving = moving;
         this.outcome = outcome;
         this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     public List<Supplying.Offer> offers() {
@@ -183,6 +194,7 @@ public class SuppliesPage {
             outcome.noPlace(place);
             return false;
         }
+        place.where().ifPresent(places::keep);
         OptionalInt missing = registering.firstUnregistered(range.selection());
         missing.ifPresent(index -> shell.refuse(shell.say("part.not-registered", range.getBatch(), index + 1)));
         return missing.isEmpty();

@@ -38,14 +38,20 @@ public record TableForm(
         }
     }
 
-    /** The present meaning first, so that it is the chosen one. */
-    public List<SelectItem> choices(ColumnReading column) {
+    /**
+     * The present meaning first, so that it is the chosen one.
+     *
+     * @param unknown the label for a column that is a fault as a whole
+     */
+    public List<SelectItem> choices(ColumnReading column, String unknown) {
+        boolean faulty = faults.stream().anyMatch(fault -> fault.line() == 0 && fault.column() == column.index());
         Predicate<SelectItem> present = one -> column.meaning().equals(one.getValue());
         return Stream.concat(
                         Stream.of(meanings.stream()
                                 .filter(present)
                                 .findFirst()
-                                .orElseGet(() -> new SelectItem(column.meaning()))),
+                                .orElseGet(
+                                        () -> new SelectItem(column.meaning(), faulty ? unknown : column.meaning()))),
                         meanings.stream().filter(present.negate()))
                 .toList();
     }

@@ -168,7 +168,7 @@ public class TracePage {
             Map<Integer, String> jumps = ways.jumps(told);
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
-                            shell.say("act." + told.get(i).act()),
+                            ways.what(told.get(i)),
                             names.party(told.get(i).author()),
                             names.place(told.get(i).region()),
                             shell.minute(told.get(i).happenedAt()),

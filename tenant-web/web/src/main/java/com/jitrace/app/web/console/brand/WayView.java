@@ -13,12 +13,18 @@ import java.util.Map;
 @RequestScoped
 class WayView {
     private final TraceNames names;
+    private final DecisionsView decisions;
     private final Shell shell;
 
     @Inject
-    WayView(TraceNames names, Shell shell) {
+    WayView(TraceNames names, DecisionsView decisions, Shell shell) {
+        this.decisions = decisions;
         this.names = names;
         this.shell = shell;
+    }
+
+    String what(ItemEvent step) {
+        return decisions.what(step);
     }
 
     /**

@@ -87,7 +87,7 @@ public class ApprovalsPage {
         String state = request.state().name().toLowerCase(Locale.ROOT);
         return new Row(
                 request.id(),
-                shell.say("approval.what." + request.kind(), request.words()),
+                shell.say(request.textKey(), request.words()),
                 request.askedByName(),
                 request.askedAt(),
                 state,

@@ -70,7 +70,7 @@ public class HomePage {
         List<Todo> all = new ArrayList<>();
         persons.waitingFor(who)
                 .forEach(request -> all.add(new Todo(
-                        shell.say("home.decide", shell.say("approval.what." + request.kind(), request.words())),
+                        shell.say("home.decide", shell.say(request.textKey(), request.words())),
                         "/console/approvals.xhtml")));
         long unread = isBrand() || isOperator() ? reports.waiting() : 0;
         if (unread > 0) {

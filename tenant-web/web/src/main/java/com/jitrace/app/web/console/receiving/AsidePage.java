@@ -98,8 +98,11 @@ public class AsidePage {
     }
 
     public @Nullable String letIn() {
-        return overriding.ask(here.text("row").replaceAll("[^0-9a-f]", ""), words)
-                        instanceof OverridingDecisions.NotAsked not
+        String row = here.text("row");
+        OverridingDecisions.Asking asking = row.contains("/")
+                ? overriding.askForPart(row, words)
+                : overriding.ask(row.replaceAll("[^0-9a-f]", ""), words);
+        return asking instanceof OverridingDecisions.NotAsked not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("aside", "receiving.let-in-asked");
     }

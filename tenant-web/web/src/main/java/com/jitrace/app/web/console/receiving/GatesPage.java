@@ -70,7 +70,15 @@ public class GatesPage {
         }
         List<String> regions = regions();
         if (regions.size() > 1) {
-            return shell.refuseAt("region", shell.say("goods.place-which", region, String.join("; ", regions)));
+            return shell.refuseAt(
+                    "region",
+                    shell.say(
+                            "goods.place-which",
+                            region,
+                            regions.stream()
+                                    .map(code -> code + " · "
+                                            + Regions.name(code, shell.text().language()))
+                                    .collect(Collectors.joining("; "))));
         }
         OpeningGates.Opening opening = gates.open(new GateRequest(
                 name,

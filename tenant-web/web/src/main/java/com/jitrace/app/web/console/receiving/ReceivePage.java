@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.receiving;
 
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.Decision;
 import com.jitrace.app.supply.receiving.Finding;
@@ -140,21 +142,28 @@ public class ReceivePage {
                 scanning.scan(getGate(), List.of(ScanRequest.of(seen))).get(0);
         code = "";
         if (judged instanceof ScanningParts.Decided done) {
-            answer = answer(done.scan(), done.findings());
-        } else if (judged instanceof ScanningParts.MeasurementsAsked) {
+            answer = answer(done.scan(), done.findings(), done.product());
+        } else if (judged instanceof ScanningParts.MeasurementsAsked asked) {
             answer = new Answer(
                     "MEASURE",
                     "?",
                     shell.say("receiving.decision.MEASURE"),
                     List.of(shell.say("receiving.measure-how")),
-                    seen);
+                    title(asked.product(), seen));
         } else {
             return shell.refuse(shell.say("receiving.no-gate"));
         }
         return null;
     }
 
-    private Answer answer(GateScan scan, List<Finding> findings) {
+    /** The part number and the code; of a link, people know the code that is printed beside it. */
+    private static String title(String product, String seen) {
+        String printed =
+                seen.contains("://") ? LabelText.code(seen).map(Code::value).orElse(seen) : seen;
+        return product.isEmpty() ? printed : product + " · " + printed;
+    }
+
+    private Answer answer(GateScan scan, List<Finding> findings, String product) {
         return new Answer(
                 scan.decision().name(),
                 sign(scan.decision()),
@@ -168,7 +177,7 @@ public class ReceivePage {
                                                 one.deviation().found(),
                                                 one.deviation().expected())))
                         .toList(),
-                scan.seen());
+                title(product, scan.seen()));
     }
 
     /** The reasons as sentences; for a unit also its number of parts, and those that must not come in. The script has the same logic. */
@@ -214,10 +223,15 @@ public class ReceivePage {
     }
 
     private Row row(DecidedScans.View view) {
+        String when = shell.minute(view.scan().decidedAt());
+        String title = title(view.product(), view.scan().seen());
+        if (view.scan().isGoodSample()) {
+            return new Row(when, title, "SAMPLED", "?", shell.say("receiving.decision.SAMPLED"), "", "");
+        }
         Decision decision = view.scan().decision();
         return new Row(
-                shell.minute(view.scan().decidedAt()),
-                view.scan().seen(),
+                when,
+                title,
                 decision.name(),
                 sign(decision),
                 shell.say("receiving.decision." + decision),
