@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Checks the texts of one record against its specification; has no side effects. */
 final class RecordCheck {
@@ -25,6 +26,8 @@ final class RecordCheck {
      * @param record empty when a fault makes it impossible to write the record; deviations alone do not
      */
     record Result(Optional<PartRecord> record, List<RecordFault> faults) {}
+
+    private static final Pattern OTHER_BLANKS = Pattern.compile("[\\p{Cc}\\p{Z}&&[^ ]]+");
 
     private final Specification specification;
     private final String hash;
@@ -72,9 +75,20 @@ final class RecordCheck {
         return new Result(
                 writable
                         ? Optional.of(new PartRecord(
-                                subject, product, hash, typed.serial(), lot, typed.certificate(), measured))
+                                subject,
+                                product,
+                                hash,
+                                plain(typed.serial()),
+                                plain(lot),
+                                typed.certificate(),
+                                measured))
                         : Optional.empty(),
                 List.copyOf(faults));
+    }
+
+    /** People find parts by typing these numbers, and type no line break, tab or no-break space. */
+    private static String plain(String number) {
+        return OTHER_BLANKS.matcher(number).replaceAll(" ");
     }
 
     private Measured measured(Map<String, Cell> typed) {

@@ -57,6 +57,16 @@ class RecordCheckTest {
     }
 
     @Test
+    void blanksThatCannotBeTypedAreSpacesInSerialAndLot() {
+        for (String typed : List.of("A 7", "A\u00A07", "A\t7", "A\r\n7")) {
+            PartRecord record = check(typed, "", Map.of("lot", new Cell(typed, "")))
+                    .record()
+                    .orElseThrow();
+            assertThat(List.of(record.serial(), record.lot())).containsOnly("A 7");
+        }
+    }
+
+    @Test
     void wideCharactersNameTheSameDesignation() {
         Map<String, Cell> cells = new HashMap<>(cells("10"));
         cells.put("material", new Cell("１．４３０１", ""));
