@@ -84,8 +84,12 @@ class BuildingPagesIT {
             desk.open("assemble")
                     .fill("item", item)
                     .fill("parts", String.join("\n", parts))
+                    .fill("goods-region", "Bavaria")
                     .click("assemble");
             desk.isTold(PARTS + " parts are on their way").shown("console-assembled");
+            assertThat(desk.page().getByTestId("goods-region").inputValue())
+                    .as("the bench keeps its place")
+                    .isEqualTo("DE-BY · Bavaria, Germany");
             brand.settle();
             assertThat(Deadline.await(SHOWN_WITHIN, () -> {
                         desk.page().navigate(site.url() + "/console/trace.xhtml?way=back&of=" + encoded(item));
