@@ -94,18 +94,38 @@ class DailyTasksIT {
                     .choose("cases-batch", batch)
                     .fill("cases-last", "600")
                     .fill("cases-lot", LOT)
-                    .fill("cases-each", "60")
-                    .click("cases-go");
-            house.settle();
+                    .fill("cases-each", "6");
+            assertThat(brand.page().getByTestId("cases-batch")).containsText("not released: 1–10000");
+            brand.shown("tasks-pack");
+            long begun = System.nanoTime();
+            brand.click("cases-go").isTold("600 items are being packed into 100 cases on pallet");
+            System.out.printf("console-tasks: pack 100 cases: %.1f s%n", (System.nanoTime() - begun) / 1e9);
+            String pallet = brand.untilFinal("submission")
+                    .page()
+                    .getByTestId("unit-label")
+                    .first()
+                    .innerText();
+            assertThat(brand.page().getByTestId("record-goods").first())
+                    .hasText(batch + " · 600 items · Case or pallet " + pallet);
+            brand.shown("tasks-packed").open("home").click("to-ship").shown("tasks-to-ship");
+            assertThat(brand.page().getByTestId("how-to-ship")).containsText("Tick the rows");
+            assertThat(brand.page().locator("#stock")).containsText("Recalled items are among them");
             task(
                     "ship a pallet",
                     brand,
                     () -> brand.open("units")
-                            .click(row(brand, "10 cases"))
+                            .click(row(brand, "100 cases"))
                             .chooseLabel("rows-to", "Nordlicht Handel")
                             .click("rows-ship")
                             .isTold("600 items are recorded as shipped"));
             assertThat(shop.page().locator("main")).containsText("600 items", SOON);
+            shop.open("incoming")
+                    .click(row(shop, pallet))
+                    .click("rows-receive")
+                    .isRefused("A region is needed")
+                    .isRefused("Germany");
+            assertThat(shop.page().getByTestId("rows-goods-region")).hasAttribute("aria-invalid", "true");
+            shop.shown("tasks-no-region");
             task(
                     "receive",
                     shop,
@@ -119,6 +139,7 @@ class DailyTasksIT {
             task("find an item", shop, () -> {
                 shop.fill("any-code", codes.get(7)[3]).page().keyboard().press("Enter");
                 assertThat(shop.page().getByTestId("item-number")).hasText(batch + " 8");
+                assertThat(shop.page().getByTestId("item-state")).hasText("in stock");
             });
             importSales(shop, codes);
             recall(brand, shop, codes.get(ROWS)[3]);
@@ -152,8 +173,25 @@ class DailyTasksIT {
                     .click("import-commit");
             assertThat(shop.page().getByTestId("import-receipt")).containsText("500 items recorded");
         });
+        shop.click(shop.page().getByText("Choose another file"))
+                .upload(
+                        "file",
+                        "more.csv",
+                        "code,region\n%s,DE-BY\n%s,US-NY\n".formatted(codes.get(ROWS + 1)[2], codes.get(ROWS + 2)[2]))
+                .click("import-check")
+                .shown("tasks-import-region")
+                .click("leave-out")
+                .click("import-commit")
+                .shown("tasks-import-done");
+        assertThat(shop.page().getByTestId("import-left-out")).containsText("1 row was left out: 3.");
+        assertThat(shop.page()
+                        .request()
+                        .get(site.url() + shop.page().getByTestId("bad-rows").getAttribute("href"))
+                        .text())
+                .hasLineCount(2)
+                .contains("US-NY");
         assertThat(shop.open("numbers").page().locator("tr:has-text('Bavaria') td.sold"))
-                .containsText("500", SOON);
+                .containsText("501", SOON);
         try (Desk brand = Desk.signIn(site, browser, "brand-user")) {
             assertThat(Integer.parseInt(brand.page().getByTestId("total-checks").innerText()))
                     .as("the demo's checks")
@@ -167,7 +205,8 @@ class DailyTasksIT {
         task(
                 "recall a lot, in two languages",
                 brand,
-                () -> brand.open("recalls")
+                () -> brand.open("goods")
+                        .click("to-recall")
                         .fill("recall-lot", LOT)
                         .click("simulate")
                         .fill("reason", "Glass splinters")
@@ -177,6 +216,8 @@ class DailyTasksIT {
                         .fill("confirmation", LOT)
                         .click("recall")
                         .isTold("can now approve"));
+        assertThat(brand.page().getByTestId("recall-waiting")).containsText("Recall " + LOT);
+        brand.inBoth("tasks-recall-waits");
         try (Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
             assertThat(second.page().getByTestId("todo").first()).containsText("Glass splinters / 可能含有玻璃碎片");
             task("approve", second, () -> second.click("todo").click("approve").isTold("Approved."));
@@ -188,7 +229,7 @@ class DailyTasksIT {
                 .shown("tasks-question")
                 .click("answer-HELD")
                 .isTold("The brand sees your answer.");
-        assertThat(progress).containsText("100 of 600", SOON);
+        assertThat(progress).containsText("99 of 600", SOON);
         try (Visitor visitor = new Visitor(site, browser)) {
             assertThat(visitor.read(link, "zh-CN")).contains("可能含有玻璃碎片").doesNotContain("Glass");
             assertThat(visitor.read(link, "en")).contains("Glass splinters");
@@ -266,7 +307,8 @@ class DailyTasksIT {
             tabTo(page, "rows-ship").press("Enter");
             desk.isTold("20 items are recorded as shipped");
             house.settle();
-            desk.openOrder(batch).click("export-link");
+            desk.openOrder(batch).click("export-link").shown("tasks-files");
+            assertThat(page.getByTestId("from-zero")).containsText("counts from 0");
             assertThat(page.request()
                             .get(site.url()
                                     + page.getByTestId("export-download").getAttribute("href"))

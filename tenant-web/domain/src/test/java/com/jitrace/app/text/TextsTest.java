@@ -114,8 +114,7 @@ class TextsTest {
         assertThat(english.say("goods.recorded.sell", 1)).startsWith("1 item is recorded as sold;");
         assertThat(english.say("goods.recorded.sell", 10_000)).startsWith("10,000 items are recorded as sold;");
         assertThat(english.say("incoming.result", 0)).isEqualTo("0 items are as expected");
-        assertThat(english.say("movements.done", 2, 1, "ab"))
-                .startsWith("2 items recorded in 1 step. SHA-256 of the file: ab.");
+        assertThat(english.say("movements.left-out", 1, "7")).startsWith("1 row was left out: 7.");
         assertThat(english.say("why.history.repeated", 6L, 1L))
                 .isEqualTo("The code was checked 6 times, from 1 region.");
         assertThat(english.say("inside.pieces", 1L)).isEqualTo("1 piece");
@@ -128,8 +127,7 @@ class TextsTest {
         for (String key : english.stringPropertyNames()) {
             assertThat(english.getProperty(key)).as(key).doesNotContainPattern(",choice,(?!0#)");
         }
-        assertThat(Texts.in(Language.ENGLISH).say("movements.done", 0, 0, "ab"))
-                .startsWith("0 items recorded in 0 steps.");
+        assertThat(Texts.in(Language.ENGLISH).say("movements.done", 0)).startsWith("0 items recorded.");
         assertThat(Texts.in(Language.ENGLISH).say("why.history.repeated", 60L, 0L))
                 .as("nobody told a region")
                 .isEqualTo("The code was checked 60 times.");

@@ -152,7 +152,7 @@ class CheckingGoods {
     }
 
     /** Why the validators would refuse this act for lack of an authorisation; empty when this organisation knows no reason. */
-    Optional<String> refusal(OrganisationId self, String act, Optional<PlaceInput> where, BrandShare share) {
+    Optional<Recorded.Trouble> refusal(OrganisationId self, String act, Optional<PlaceInput> where, BrandShare share) {
         return certain(
                         self,
                         session -> recording.refusal(session, act, where, share).stream()
@@ -204,7 +204,6 @@ class CheckingGoods {
         return step.shares().stream()
                 .flatMap(share -> recording.refusal(session, step.act(), step.where(), share).stream())
                 .distinct()
-                .map(code -> new Recorded.Trouble("", code))
                 .toList();
     }
 

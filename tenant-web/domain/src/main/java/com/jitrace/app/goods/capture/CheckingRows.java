@@ -78,10 +78,14 @@ class CheckingRows {
                 checking.troubles(who, CheckingGoods.Step.of(act, whereOf(units, name), List.of(share))).stream()
                         .findFirst()
                         .ifPresent(trouble -> put(troubles, units.get(name), trouble)));
+        Map<Integer, RowFault> faults = new TreeMap<>();
+        troubles.forEach((row, trouble) -> faults.put(row, fault(file, row, cause(file, trouble), trouble)));
         if (act.equals("pack")) {
             targets(who, read.good(), known, troubles);
+            troubles.forEach(
+                    (row, trouble) -> faults.putIfAbsent(row, fault(file, row, ImportFile.Field.INTO, trouble)));
         }
-        return result(file, read, troubles);
+        return result(read, faults);
     }
 
     /** The units that other rows sell a part of, or that one entry cannot name. */
@@ -152,20 +156,19 @@ class CheckingRows {
 
     private void unauthorised(
             SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Recorded.Trouble> troubles) {
-        Map<Need, Optional<String>> judged = new HashMap<>();
+        Map<Need, Optional<Recorded.Trouble>> judged = new HashMap<>();
         for (ImportCheck.Good row : rows) {
             IssuedItem item = row.named().item().orElseThrow();
             Need need = new Need(item.brand(), item.productId(), row.where());
             judged.computeIfAbsent(need, n -> refusal(who, act, n, item))
-                    .ifPresent(code -> troubles.put(
-                            row.row(), new Recorded.Trouble(item.code().value(), code)));
+                    .ifPresent(trouble -> troubles.put(row.row(), trouble));
         }
     }
 
-    private Optional<String> refusal(SignedIn who, String act, Need need, IssuedItem item) {
+    private Optional<Recorded.Trouble> refusal(SignedIn who, String act, Need need, IssuedItem item) {
         return share(who, item.brand(), List.of(item))
                 .map(share -> checking.refusal(who.organisation(), act, need.where(), share))
-                .orElse(Optional.of("capture.not-a-partner"));
+                .orElse(Optional.of(new Recorded.Trouble("", "capture.not-a-partner")));
     }
 
     private void hindered(
@@ -225,23 +228,31 @@ class CheckingRows {
                 .toList();
     }
 
-    private static ImportCheck.Result result(
-            ImportFile file, ImportCheck.Result read, Map<Integer, Recorded.Trouble> troubles) {
-        if (troubles.isEmpty()) {
-            return read;
+    /** The cell that has to change. */
+    private static ImportFile.Field cause(ImportFile file, Recorded.Trouble trouble) {
+        if (trouble.region().isEmpty()) {
+            return ImportFile.Field.CODE;
         }
-        List<RowFault> faults = new ArrayList<>(read.faults());
-        troubles.forEach((row, trouble) -> faults.add(new RowFault(
+        return file.columns().containsKey(ImportFile.Field.REGION) ? ImportFile.Field.REGION : ImportFile.Field.CITY;
+    }
+
+    private static RowFault fault(ImportFile file, int row, ImportFile.Field field, Recorded.Trouble trouble) {
+        return new RowFault(
                 row,
-                file.column(ImportFile.Field.CODE),
-                file.value(file.rows().get(row - 1), ImportFile.Field.CODE),
+                file.column(field),
+                file.value(file.rows().get(row - 1), field),
                 RowFault.Kind.REFUSED,
                 "",
-                Optional.of(trouble))));
+                Optional.of(trouble));
+    }
+
+    private static ImportCheck.Result result(ImportCheck.Result read, Map<Integer, RowFault> refused) {
+        List<RowFault> faults = new ArrayList<>(read.faults());
+        faults.addAll(refused.values());
         faults.sort(java.util.Comparator.comparingInt(RowFault::row));
         return new ImportCheck.Result(
                 read.good().stream()
-                        .filter(row -> !troubles.containsKey(row.row()))
+                        .filter(row -> !refused.containsKey(row.row()))
                         .toList(),
                 faults);
     }

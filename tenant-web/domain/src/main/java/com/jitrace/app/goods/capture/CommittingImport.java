@@ -73,12 +73,16 @@ public class CommittingImport {
     }
 
     static ImportingMovements.Receipt receipt(MovementImport row, boolean again) {
+        List<Integer> lines = row.leftOut().isEmpty()
+                ? List.of()
+                : row.leftOut().stream().map(row.file().table()::line).toList();
         return new ImportingMovements.Receipt(
-                row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again);
+                row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again, lines);
     }
 
     ImportingMovements.Outcome commit(
-            SignedIn who, MovementImport file, List<ImportCheck.Good> rows, Consumer<Session> first) {
+            SignedIn who, MovementImport file, ImportCheck.Result checked, Consumer<Session> first) {
+        List<ImportCheck.Good> rows = checked.good();
         List<String> named = rows.stream()
                 .map(row -> row.named().unit())
                 .filter(unit -> !unit.isEmpty())
@@ -104,6 +108,7 @@ public class CommittingImport {
             if (earlier.isPresent()) {
                 return earlier.get();
             }
+            row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
             return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work, shipped);
         });
         if (outcome instanceof ImportingMovements.Receipt) {

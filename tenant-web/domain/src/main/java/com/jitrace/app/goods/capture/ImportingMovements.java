@@ -21,6 +21,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -60,8 +62,16 @@ public class ImportingMovements {
      * The file is recorded. Every repetition gets the same answer.
      *
      * @param again whether this answers an earlier commit
+     * @param leftOut the lines of the file that were skipped for their faults
      */
-    public record Receipt(String id, String act, String fileHash, int items, List<Long> submissions, boolean again)
+    public record Receipt(
+            String id,
+            String act,
+            String fileHash,
+            int items,
+            List<Long> submissions,
+            boolean again,
+            List<Integer> leftOut)
             implements Outcome {}
 
     public record NotTaken(String code, Sentence why) implements Outcome {
@@ -182,9 +192,12 @@ public class ImportingMovements {
         });
     }
 
-    /** The faulty rows as CSV with the problems. The export is written to the security log, and a spreadsheet cannot take any cell for a formula. */
+    /**
+     * The faulty rows as CSV with the problems; after the commit, the rows that it left out. The export is written to the security log, and a
+     * spreadsheet cannot take any cell for a formula.
+     */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Optional<String> badRows(String id, BiFunction<RowFault, ZoneId, String> say) {
+    public Optional<String> badRows(String id, BiFunction<RowFault, ImportFile, String> say) {
         return find(id).map(row -> {
             ImportFile file = row.file();
             ImportCheck.Result result = check(row);
@@ -192,14 +205,14 @@ public class ImportingMovements {
             StringBuilder out = new StringBuilder(ImportFile.line(java.util.stream.Stream.concat(
                             file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
                     .toList()));
-            for (RowFault fault : result.faults()) {
-                java.util.ArrayList<String> cells =
-                        new java.util.ArrayList<>(file.rows().get(fault.row() - 1));
-                while (cells.size() < file.header().size()) {
-                    cells.add("");
+            Map<Integer, List<RowFault>> byRow = result.faults().stream()
+                    .collect(Collectors.groupingBy(RowFault::row, TreeMap::new, Collectors.toList()));
+            for (int number : row.isCommitted() ? row.leftOut() : byRow.keySet()) {
+                List<RowFault> faults = byRow.getOrDefault(number, List.of());
+                faults.forEach(fault -> out.append(badRow(file, number, say.apply(fault, file), fault.suggestion())));
+                if (faults.isEmpty()) {
+                    out.append(badRow(file, number, "", ""));
                 }
-                cells.addAll(List.of(String.valueOf(fault.row()), say.apply(fault, file.zone()), fault.suggestion()));
-                out.append(ImportFile.line(cells));
             }
             return out.toString();
         });
@@ -234,7 +247,16 @@ public class ImportingMovements {
         if (result.good().isEmpty()) {
             return new NotTaken("movements.nothing");
         }
-        return committing.commit(who, found.get(), result.good(), first);
+        return committing.commit(who, found.get(), result, first);
+    }
+
+    private static String badRow(ImportFile file, int number, String problem, String suggestion) {
+        List<String> cells = new ArrayList<>(file.rows().get(number - 1));
+        while (cells.size() < file.header().size()) {
+            cells.add("");
+        }
+        cells.addAll(List.of(String.valueOf(number), problem, suggestion));
+        return ImportFile.line(cells);
     }
 
     private Outcome change(String id, java.util.function.UnaryOperator<ImportFile> change) {

@@ -26,6 +26,7 @@ public class MovementImport {
     private @Nullable String commitKey;
     private int items;
     private String submissions;
+    private @Nullable String leftOut;
     private String createdBy;
     private long createdAt;
     private long committedAt;
@@ -70,6 +71,17 @@ public class MovementImport {
         submissions = rows.stream().map(String::valueOf).collect(Collectors.joining(" "));
         items = itemCount;
         committedAt = now;
+    }
+
+    void leaveOut(List<Integer> rows) {
+        leftOut = rows.isEmpty() ? null : rows.stream().map(String::valueOf).collect(Collectors.joining(" "));
+    }
+
+    /** The rows that the commit left out; the first row is 1. */
+    List<Integer> leftOut() {
+        return leftOut == null
+                ? List.of()
+                : Arrays.stream(leftOut.split(" ")).map(Integer::valueOf).toList();
     }
 
     String commitKeyToBe() {

@@ -11,7 +11,9 @@ import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
@@ -45,7 +47,20 @@ public class NumberingUnits {
         return nextOf(user.required().organisation());
     }
 
-    /** The same from the prefix of a brand for which this organisation packs. */
+    /** The next numbers, in one transaction; fewer when they are used up, and none without a prefix. */
+    public List<Sscc> next(int count) {
+        OrganisationId brand = user.required().organisation();
+        return prefix(brand)
+                .map(prefix -> databases.of(
+                        brand,
+                        session -> Stream.generate(() -> next(session, prefix))
+                                .limit(count)
+                                .flatMap(Optional::stream)
+                                .toList()))
+                .orElse(List.of());
+    }
+
+    /** The next number from the prefix of a brand for which this organisation packs. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
     public Optional<Sscc> nextOf(OrganisationId brand) {
         return organisations

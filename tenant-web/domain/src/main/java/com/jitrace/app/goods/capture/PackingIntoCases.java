@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,14 +48,14 @@ public class PackingIntoCases {
     public record Stopped(int cases, List<Recorded.Trouble> troubles) implements Outcome {}
 
     private final MovingItems moving;
-    private final PackingItems packing;
-    private final NumberingUnits numbers;
+    private final FillingCases filling;
+    private final CurrentUser user;
 
     @Inject
-    PackingIntoCases(MovingItems moving, PackingItems packing, NumberingUnits numbers) {
+    PackingIntoCases(MovingItems moving, FillingCases filling, CurrentUser user) {
         this.moving = moving;
-        this.packing = packing;
-        this.numbers = numbers;
+        this.filling = filling;
+        this.user = user;
     }
 
     public Outcome pack(Line line, Optional<PlaceInput> where) {
@@ -68,22 +68,7 @@ public class PackingIntoCases {
         if (released instanceof Recorded.NotRecorded not && !isReleased(not, line)) {
             return new Stopped(0, not.troubles());
         }
-        List<String> cases = new ArrayList<>();
-        for (int first = line.items().first(); first <= line.items().last(); first += line.each()) {
-            int last = Math.min(first + line.each() - 1, line.items().last());
-            PackingItems.Packed one = pack(new Selection.Range(line.items().ref(), first, last), where);
-            if (one instanceof PackingItems.NotPacked not) {
-                return new Stopped(cases.size(), not.troubles());
-            }
-            cases.add(((PackingItems.Waiting) one).unit());
-        }
-        int items = line.items().last() - line.items().first() + 1;
-        if (!line.pallet()) {
-            return new Packed(items, cases.size(), "");
-        }
-        return pack(new Selection.Codes(cases), where) instanceof PackingItems.Waiting pallet
-                ? new Packed(items, cases.size(), pallet.label())
-                : new Stopped(cases.size(), List.of(new Recorded.Trouble("", "cases.no-pallet")));
+        return filling.fill(user.required(), line, where);
     }
 
     /** Items that are released already are only packed, unless a lot has to be recorded for them. */
@@ -93,9 +78,5 @@ public class PackingIntoCases {
                         .allMatch(trouble -> trouble.hindrance()
                                 .filter(one -> one.why() == Obstacle.RELEASED)
                                 .isPresent());
-    }
-
-    private PackingItems.Packed pack(Selection contents, Optional<PlaceInput> where) {
-        return packing.pack(contents, Optional.empty(), numbers.next().map(Sscc::value), where);
     }
 }

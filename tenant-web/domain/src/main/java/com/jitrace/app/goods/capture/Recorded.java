@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,10 +30,20 @@ public sealed interface Recorded {
      * @param subject the code, batch, items or unit concerned, or ""
      * @param code key of the text that says what to do
      * @param hindrance the goods and their obstacle, if that is the reason; the text then names the goods
+     * @param region the place and the authorised ones, if that is the reason
      */
-    record Trouble(String subject, String code, Optional<Hindrance> hindrance) {
+    record Trouble(String subject, String code, Optional<Hindrance> hindrance, Optional<UncoveredRegion> region) {
+        public Trouble(String subject, String code, Optional<Hindrance> hindrance) {
+            this(subject, code, hindrance, Optional.empty());
+        }
+
         public Trouble(String subject, String code) {
             this(subject, code, Optional.empty());
+        }
+
+        /** The text of a reason that is no hindrance. */
+        public String sentence(Texts texts) {
+            return region.map(one -> one.sentence(texts)).orElseGet(() -> texts.say(code));
         }
     }
 }

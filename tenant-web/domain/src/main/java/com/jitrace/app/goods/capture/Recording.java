@@ -194,19 +194,38 @@ public class Recording {
                 .map(auth -> placed.withAuth(auth.id()));
     }
 
-    /** Key of the text that says why the validators would refuse this act; empty when this organisation knows no reason. */
-    Optional<String> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
-        if (share.own()) {
-            return Optional.empty();
-        }
-        Wanted wanted = new Wanted(act, share.products(), where.map(PlaceInput::region), clock.millis());
-        Optional<CertifiedAuthorisation> best =
-                authorisation(model.authorisations(session), share.party().id(), wanted);
+    /** Why the validators would refuse this act; empty when this organisation knows no reason. */
+    Optional<Recorded.Trouble> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+        return share.own()
+                ? Optional.empty()
+                : refusal(
+                        model.authorisations(session),
+                        share.party().id(),
+                        new Wanted(act, share.products(), where.map(PlaceInput::region), clock.millis()));
+    }
+
+    static Optional<Recorded.Trouble> refusal(List<CertifiedAuthorisation> all, String party, Wanted wanted) {
+        Optional<CertifiedAuthorisation> best = authorisation(all, party, wanted);
         if (best.isEmpty()) {
-            return Optional.of(NEVER_AUTHORISED);
+            return Optional.of(new Recorded.Trouble("", NEVER_AUTHORISED));
         }
         int fit = fit(best.get(), wanted);
-        return fit < MISFITS.size() ? Optional.of("refusal." + MISFITS.get(fit).name()) : Optional.empty();
+        if (fit == MISFITS.size()) {
+            return Optional.empty();
+        }
+        List<String> allowed = all.stream()
+                .filter(auth -> auth.toParty().equals(party) && fit(auth, wanted) == fit)
+                .flatMap(auth -> auth.regions().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of(new Recorded.Trouble(
+                "",
+                "refusal." + MISFITS.get(fit).name(),
+                Optional.empty(),
+                MISFITS.get(fit) == Reason.AUTH_REGION
+                        ? Optional.of(new UncoveredRegion(wanted.region().orElse(""), allowed))
+                        : Optional.empty()));
     }
 
     private Place place(Session session, PlaceInput where, long at) {

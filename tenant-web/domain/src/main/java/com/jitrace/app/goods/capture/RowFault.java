@@ -1,7 +1,8 @@
 package com.jitrace.app.goods.capture;
 
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
-import java.time.ZoneId;
+import com.jitrace.app.text.Texts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -54,7 +55,17 @@ public record RowFault(
                         .anyMatch(code -> code.value().equals(suggestion))) {
             return "capture.keyboard";
         }
+        if (problem == Kind.CODE_MISTYPED && hasWrongLength()) {
+            return "movements.code-length";
+        }
         return trouble.map(Recorded.Trouble::code).orElse("movements.fault." + problem.name());
+    }
+
+    private boolean hasWrongLength() {
+        String serial = LabelText.of(value).serial();
+        return value.length() < VALUE_CHARACTERS_MAX
+                && serial.matches("[0-9A-Za-z]+")
+                && serial.length() != Code.LENGTH;
     }
 
     /** For API clients: the kind, or the obstacle for the goods, like NOT_RELEASED or AUTH_REGION. */
@@ -66,15 +77,28 @@ public record RowFault(
                 .orElse(problem.name());
     }
 
-    /** The arguments of the text: the cell, the number of things, the other party or unit, and the remedy; or the file's time zone. */
-    public Object[] words(UnaryOperator<String> party, ZoneId zone) {
-        return trouble.flatMap(Recorded.Trouble::hindrance)
-                .map(hindrance -> new Object[] {
-                    value,
-                    1,
-                    hindrance.why() == Obstacle.UNDER_WAY ? party.apply(hindrance.other()) : hindrance.other(),
-                    hindrance.remedy()
-                })
-                .orElse(new Object[] {zone.getId()});
+    /**
+     * What is wrong, and what to do.
+     *
+     * @param party gives the name of a party by its id
+     */
+    public String sentence(Texts texts, ImportFile file, UnaryOperator<String> party) {
+        if (trouble.isPresent()) {
+            return trouble.get()
+                    .hindrance()
+                    .map(one -> texts.say(
+                            textKey(),
+                            value,
+                            1,
+                            one.why() == Obstacle.UNDER_WAY ? party.apply(one.other()) : one.other(),
+                            one.remedy()))
+                    .orElseGet(() -> trouble.get().sentence(texts));
+        }
+        return switch (problem) {
+            case CODE_TWICE -> texts.say(textKey(), String.valueOf(file.table().line(Integer.parseInt(suggestion))));
+            case CODE_MISTYPED ->
+                texts.say(textKey(), LabelText.of(value).serial().length(), Code.LENGTH);
+            default -> texts.say(textKey(), file.zone().getId());
+        };
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public record Code(String value) {
     static final int REF_SYMBOLS = 5;
     static final int BODY_SYMBOLS = 14;
-    static final int LENGTH = REF_SYMBOLS + BODY_SYMBOLS + 1;
+    public static final int LENGTH = REF_SYMBOLS + BODY_SYMBOLS + 1;
 
     public Code {
         if (!wellFormed(value)) {

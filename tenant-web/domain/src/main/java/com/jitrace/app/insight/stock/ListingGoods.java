@@ -9,11 +9,15 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Lists the goods that the signed-in organisation follows, and finds the items of chosen rows. */
@@ -75,6 +79,31 @@ public class ListingGoods {
     private long sum(Sql condition) {
         return databases.of(
                 user.required().organisation(), Sql.of("SELECT SUM(items) FROM rm_holding WHERE ?", condition)::number);
+    }
+
+    /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
+    public Map<GoodsGroup, List<String>> arrivingIn(List<GoodsGroup> groups) {
+        List<String> refs = groups.stream()
+                .filter(group -> names.ownParties().contains(group.addressee()))
+                .map(GoodsGroup::ref)
+                .toList();
+        if (refs.isEmpty()) {
+            return Map.of();
+        }
+        // the chain nests units four deep at most
+        Sql query = Sql.of("""
+                SELECT DISTINCT r.ref, r.custodian, r.addressee, r.place, r.status, COALESCE(l.sscc, d.id, c.id, b.id, a.id) AS label
+                FROM rm_run r JOIN rm_unit a ON a.id = r.unit LEFT JOIN rm_unit b ON b.id = a.inside
+                  LEFT JOIN rm_unit c ON c.id = b.inside LEFT JOIN rm_unit d ON d.id = c.inside
+                  LEFT JOIN unit_label l ON l.unit_id = COALESCE(d.id, c.id, b.id, a.id)
+                WHERE r.addressee IN (?) AND r.ref IN (?) ORDER BY label""", names.ownParties(), refs);
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> query.list(session, row -> Map.entry(group(row), row.getString(6))))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     /** The countries in which it has seen goods. */
@@ -148,16 +177,15 @@ public class ListingGoods {
                 .list(
                         session,
                         row -> new GoodsRow(
-                                new GoodsGroup(
-                                        row.getString(1),
-                                        row.getString(2),
-                                        row.getString(3),
-                                        row.getString(4),
-                                        row.getString(5)),
+                                group(row),
                                 row.getInt(6),
                                 row.getLong(7),
                                 row.getBoolean(8),
                                 row.getLong(9),
                                 row.getBoolean(10)));
+    }
+
+    private static GoodsGroup group(ResultSet row) throws SQLException {
+        return new GoodsGroup(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
     }
 }

@@ -34,6 +34,9 @@ public class ListingProducts {
     /** An order for choosing. */
     public record OrderName(String ref, String product) {}
 
+    /** The last stretch of an order's items that are not released, counted from 0, and the number of such items before it. */
+    public record Unreleased(int first, int last, long others) {}
+
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
@@ -110,6 +113,23 @@ public class ListingProducts {
         return read(session -> Sql.of(
                         "SELECT b.ref, p.name FROM rm_batch b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC")
                 .list(session, row -> new OrderName(row.getString(1), row.getString(2))));
+    }
+
+    /** By the order, for those that have such items. */
+    public Map<String, Unreleased> unreleased() {
+        String last = " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1)";
+        Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + ", (SELECT r.last_index" + last
+                + ", SUM(h.items) FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
+        return read(session -> query.list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new Unreleased(
+                                        row.getInt(2),
+                                        row.getInt(3),
+                                        row.getLong(4) - (row.getInt(3) - row.getInt(2) + 1)))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** Those of these orders that are on the chain. */

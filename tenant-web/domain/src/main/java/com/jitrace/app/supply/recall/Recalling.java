@@ -173,6 +173,19 @@ public class Recalling {
      */
     public record Published(long id, Scope scope, String subject, long at, boolean lifted) {}
 
+    /** @param kind recall or recall.lift */
+    public record Requested(String kind, String subject, String by, long at) {}
+
+    /** The requests for a recall, or for its end, that wait for a second administrator; newest first. */
+    public List<Requested> waiting() {
+        return persons.all().stream()
+                .filter(request ->
+                        request.isWaiting() && List.of("recall", "recall.lift").contains(request.kind()))
+                .map(request ->
+                        new Requested(request.kind(), request.subject(), request.askedByName(), request.askedAt()))
+                .toList();
+    }
+
     /** The brand's recalls, newest first. */
     public List<Published> published() {
         return databases.of(

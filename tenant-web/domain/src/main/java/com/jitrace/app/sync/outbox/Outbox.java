@@ -14,11 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -163,6 +166,13 @@ public class Outbox {
                 session -> session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
                         .setMaxResults(Math.min(rowsMax, PAGE_ROWS_MAX))
                         .list());
+    }
+
+    /** The statements of these decisions, by their id. */
+    public Map<Long, List<Statement>> statements(Session session, List<Long> ids) {
+        return session.findMultiple(OutboxRow.class, ids).stream()
+                .filter(Objects::nonNull)
+                .collect(Collectors.toMap(OutboxRow::id, row -> StatementText.read(row.statements())));
     }
 
     /** Statements that a party decided and that are not certified yet. */

@@ -1,23 +1,32 @@
 package com.jitrace.app.goods.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Act;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +139,69 @@ class ImportingMovementsTest {
         assertThat(wine.asBrand(() -> read("release", "code\n" + swapped)).faults())
                 .extracting(RowFault::textKey)
                 .containsExactly("capture.keyboard");
+    }
+
+    @Test
+    void aPlaceOutsideTheAuthorisationIsAFaultOfItsCellThatNamesWhatIsAllowed() {
+        TestChannel wine = TestChannel.of("Wine for the north");
+        TestOrganisation north = TestOrganisation.partner(APPLICATION, "North", wine.brand());
+        long now = APPLICATION.clock().millis();
+        for (String country : List.of("DK", "DE")) {
+            wine.asBrand(() -> APPLICATION
+                    .the(Authorising.class)
+                    .authorise(
+                            north.party(wine.brand()),
+                            new Authorising.Scope(
+                                    Set.of(Act.RECEIVE),
+                                    Set.of("*"),
+                                    Set.of(country),
+                                    now,
+                                    now + Duration.ofDays(1).toMillis())));
+        }
+        APPLICATION.settle();
+        TestChannel.certified(
+                wine.asBrand(() -> moving.ship(wine.items(0, 1), north.party(wine.brand()), Optional.empty())));
+
+        ImportingMovements.DryRun run = north.as(
+                Role.DISTRIBUTOR,
+                () -> read("receive", "code,region\n" + wine.code(0) + ",US-NY\n" + wine.code(1) + ","));
+
+        assertThat(run.faults())
+                .extracting(RowFault::column, RowFault::value, RowFault::code)
+                .containsExactly(tuple("region", "US-NY", "AUTH_REGION"), tuple("region", "", "AUTH_REGION"));
+        assertThat(sentence(run.faults().getFirst(), run.file()))
+                .contains("does not cover this region", "Germany; Denmark");
+        assertThat(sentence(run.faults().getLast(), run.file())).contains("A region is needed", "Germany; Denmark");
+        ImportingMovements.Outcome mended = north.as(
+                Role.DISTRIBUTOR,
+                () -> importing.mend(run.id(), List.of(new ImportingMovements.Cell(1, "region", "DE-HH"))));
+        assertThat(((ImportingMovements.DryRun) mended).good()).isEqualTo(1);
+    }
+
+    @Test
+    void theRowsThatWereLeftOutAreNamedAndDownloadedAfterTheCommit() {
+        TestChannel wine = TestChannel.of("Wine with faults");
+        String file = "code,region,time\n%1$s,DE-HH,\n%1$s,DE-HH,\n%2$s,DE-HH,\n%3$s,DE-HH,yesterday"
+                .formatted(wine.code(0), wine.code(1).substring(0, 15), wine.code(2));
+        String id = wine.asBrand(() -> read("sell", file)).id();
+
+        wine.asBrand(() -> importing.commit(id, true));
+        APPLICATION.settle();
+
+        assertThat(((ImportingMovements.Receipt) wine.asBrand(() -> importing.look(id))).leftOut())
+                .containsExactly(3, 4, 5);
+        assertThat(wine.asBrand(() -> importing.badRows(id, ImportingMovementsTest::sentence))
+                        .orElseThrow()
+                        .lines()
+                        .skip(1))
+                .satisfiesExactly(
+                        row -> assertThat(row).contains("stands in row 2 already"),
+                        row -> assertThat(row).contains("has 15 characters, but a code has 20"),
+                        row -> assertThat(row).contains("YYYY-MM-DD hh:mm"));
+    }
+
+    private static String sentence(RowFault fault, ImportFile file) {
+        return fault.sentence(Texts.in(Language.ENGLISH), file, party -> party);
     }
 
     private static String swapped(String code) {

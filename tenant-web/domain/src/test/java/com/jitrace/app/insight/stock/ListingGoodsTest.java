@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.capture.PackingIntoCases;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
@@ -68,7 +70,7 @@ class ListingGoodsTest {
 
     @Test
     void aRowThatLiesOnAPalletTravelsAsThatPallet() {
-        wine.asBrand(() -> APPLICATION
+        PackingIntoCases.Packed packed = (PackingIntoCases.Packed) wine.asBrand(() -> APPLICATION
                 .the(PackingIntoCases.class)
                 .pack(new PackingIntoCases.Line(wine.items(60, 71), "", 6, true), Optional.of(TestChannel.HAMBURG)));
         APPLICATION.settle();
@@ -79,5 +81,17 @@ class ListingGoodsTest {
                         .rows())
                 .extracting(ListingUnits.UnitRow::cases, ListingUnits.UnitRow::items)
                 .contains(tuple(2, Map.of(wine.ref(), 12L)));
+        GoodsGroup incoming = wine.asShop(this::rows).getFirst().group();
+        assertThat(wine.asShop(() -> listing.arrivingIn(List.of(incoming))))
+                .isEqualTo(Map.of(incoming, List.of(packed.pallet())));
+    }
+
+    @Test
+    void anOrderNamesItsLastItemsThatAreNotReleased() {
+        TestChannel.certified(
+                wine.asBrand(() -> APPLICATION.the(MovingItems.class).release(wine.items(65, 79), Optional.empty())));
+
+        assertThat(wine.asBrand(APPLICATION.the(ListingProducts.class)::unreleased))
+                .containsEntry(wine.ref(), new ListingProducts.Unreleased(80, 99, 5));
     }
 }

@@ -25,10 +25,14 @@ class AnsweringRecallsTest {
     private Recalling.Published recalled(Scope scope) {
         Recalling.Asked asked =
                 (Recalling.Asked) wine.asBrand(() -> recalling.ask(scope, new RecallNotice("Glass", "Bring it back")));
+        assertThat(wine.asBrand(recalling::waiting))
+                .extracting(Recalling.Requested::kind)
+                .containsExactly("recall");
         SignedIn second =
                 new SignedIn("2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
         APPLICATION.as(second, () -> APPLICATION.the(TwoPersons.class).decide(asked.approvalId(), true));
         APPLICATION.settle();
+        assertThat(wine.asBrand(recalling::waiting)).isEmpty();
         return wine.asBrand(recalling::published).getFirst();
     }
 

@@ -77,7 +77,7 @@ final class Answers {
                             : trouble.subject();
                     return texts.say(trouble.code(), name, count, one.other(), one.remedy());
                 })
-                .orElseGet(() -> texts.say(trouble.code()));
+                .orElseGet(() -> trouble.sentence(texts));
         return new Fault(trouble.subject(), trouble.code(), detail, sent);
     }
 

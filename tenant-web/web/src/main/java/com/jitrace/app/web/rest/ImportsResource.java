@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.goods.capture.ImportFile;
 import com.jitrace.app.goods.capture.ImportingMovements;
 import com.jitrace.app.goods.capture.RowFault;
 import com.jitrace.app.json.JsonFactory;
@@ -24,7 +25,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ public class ImportsResource {
     public String badRows(@PathParam("id") String id) {
         Texts texts = Texts.in(Language.ENGLISH);
         return importing
-                .badRows(id, (fault, zone) -> problem(texts, fault, zone))
+                .badRows(id, (fault, file) -> problem(texts, fault, file))
                 .orElseThrow(Requests::notFound);
     }
 
@@ -137,8 +137,8 @@ public class ImportsResource {
         return Remarks.notImported(code, ((ImportingMovements.NotTaken) outcome).why());
     }
 
-    private static String problem(Texts texts, RowFault fault, ZoneId zone) {
-        return texts.say(fault.textKey(), fault.words(party -> party, zone));
+    private static String problem(Texts texts, RowFault fault, ImportFile file) {
+        return fault.sentence(texts, file, party -> party);
     }
 
     private static JsonObject json(ImportingMovements.DryRun run) {
@@ -151,7 +151,7 @@ public class ImportsResource {
                     .add("column", fault.column())
                     .add("value", fault.value())
                     .add("code", fault.code())
-                    .add("problem", problem(texts, fault, run.file().zone()))
+                    .add("problem", problem(texts, fault, run.file()))
                     .add("suggestion", fault.suggestion()));
         }
         JsonObjectBuilder columns = JsonFactory.object();

@@ -2,10 +2,14 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.capture.PackingIntoCases;
 import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Releases the items of a production line, packs them into cases and puts these on a pallet, in one step. */
@@ -17,6 +21,8 @@ public class CasesPage {
     private final PackingIntoCases packing;
     private final MovementOutcome outcome;
     private final Shell shell;
+    private final ListingProducts listing;
+    private @Nullable List<FilterOption> orders;
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
     private String lot = "";
@@ -24,7 +30,8 @@ public class CasesPage {
     private boolean pallet = true;
 
     @Inject
-    CasesPage(PackingIntoCases packing, MovementOutcome outcome, Shell shell) {
+    CasesPage(PackingIntoCases packing, MovementOutcome outcome, Shell shell, ListingProducts listing) {
+        this.listing = listing;
         this.packing = packing;
         this.outcome = outcome;
         this.shell = shell;
@@ -38,14 +45,29 @@ public class CasesPage {
                 packing.pack(new PackingIntoCases.Line(range.selection(), lot.trim(), each, pallet), place.where());
         if (done instanceof PackingIntoCases.Packed packed) {
             return packed.pallet().isEmpty()
-                    ? shell.go("goods", "cases.packed", packed.items(), packed.cases())
-                    : shell.go("goods", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
+                    ? shell.go("units", "cases.packed", packed.items(), packed.cases())
+                    : shell.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
         }
         PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) done;
-        if (stopped.cases() > 0) {
-            shell.refuse(shell.say("cases.stopped", stopped.cases()));
+        return outcome.tell("units", "pack", new Recorded.NotRecorded(stopped.troubles()));
+    }
+
+    /** The orders for choosing, with their items that are not released. */
+    public List<FilterOption> orders() {
+        if (orders == null) {
+            Map<String, ListingProducts.Unreleased> free = listing.unreleased();
+            orders = listing.certifiedOrders().stream()
+                    .map(one -> new FilterOption(
+                            one.ref(), one.ref() + " · " + one.product() + " · " + words(free.get(one.ref()))))
+                    .toList();
         }
-        return outcome.tell("goods", "pack", new Recorded.NotRecorded(stopped.troubles()));
+        return orders;
+    }
+
+    private String words(ListingProducts.@Nullable Unreleased free) {
+        return free == null
+                ? shell.say("cases.none-free")
+                : shell.say("cases.free", Numbers.of(free.first(), free.last()), free.others());
     }
 
     public RangeForm getRange() {

@@ -140,7 +140,7 @@ public class ImportPage {
         if (result instanceof ImportingMovements.NotTaken not) {
             return shell.refuse(not.why().in(shell.text()));
         }
-        return here(id);
+        return here(result instanceof ImportingMovements.Receipt receipt ? receipt.id() : id);
     }
 
     private static String here(String id) {
@@ -180,8 +180,18 @@ public class ImportPage {
     }
 
     public String done() {
+        return receipt().map(r -> shell.say("movements.done", r.items())).orElse("");
+    }
+
+    /** The sentence about the rows that the commit left out, or "". */
+    public String leftOut() {
         return receipt()
-                .map(r -> shell.say("movements.done", r.items(), r.submissions().size(), r.fileHash()))
+                .map(ImportingMovements.Receipt::leftOut)
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> shell.say(
+                        "movements.left-out",
+                        lines.size(),
+                        phrases.some(lines.stream().map(String::valueOf).toList())))
                 .orElse("");
     }
 
@@ -203,10 +213,9 @@ public class ImportPage {
                 run.file().table().line(fault.row()),
                 fault.column(),
                 fault.value(),
-                shell.say(
-                        fault.textKey(), fault.words(phrases::party, run.file().zone())),
+                fault.sentence(shell.text(), run.file(), phrases::party),
                 fault.problem() == RowFault.Kind.CODE_TWICE
-                        ? String.valueOf(run.file().table().line(Integer.parseInt(fault.suggestion())))
+                        ? ""
                         : Arrays.stream(fault.suggestion().split(" ")).allMatch(Regions::known)
                                 ? regions(fault.suggestion())
                                 : fault.suggestion(),

@@ -34,16 +34,24 @@ class MovementOutcome {
             return shell.go(page, "goods.recorded." + act, waiting.items());
         }
         Recorded.NotRecorded not = (Recorded.NotRecorded) recorded;
-        not.troubles().stream().limit(TROUBLES_SHOWN_MAX).forEach(trouble -> shell.refuse(sentence(trouble)));
+        not.troubles().stream().limit(TROUBLES_SHOWN_MAX).forEach(this::show);
         int more = not.troubles().size() - TROUBLES_SHOWN_MAX;
         return more > 0 ? shell.refuse(shell.say("goods.more-troubles", more)) : null;
+    }
+
+    private void show(Recorded.Trouble trouble) {
+        if (trouble.region().isPresent()) {
+            shell.refuseAt(shell.parameter("place-field"), sentence(trouble));
+        } else {
+            shell.refuse(sentence(trouble));
+        }
     }
 
     private String sentence(Recorded.Trouble trouble) {
         return trouble.hindrance()
                 .map(this::sentence)
                 .orElseGet(() ->
-                        (trouble.subject().isEmpty() ? "" : trouble.subject() + ": ") + shell.say(trouble.code()));
+                        (trouble.subject().isEmpty() ? "" : trouble.subject() + ": ") + trouble.sentence(shell.text()));
     }
 
     private String sentence(Hindrance hindrance) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.supply.trace.ImpactSummary;
+import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -28,7 +29,9 @@ public class ReachLines {
         lines.add(new Line(shell.say("trace.reach.items"), known.items()));
         lines.add(new Line(shell.say("trace.reach.finished"), known.finished()));
         new TreeMap<>(known.byStatus())
-                .forEach((status, items) -> lines.add(new Line("– " + shell.say("status." + status), items)));
+                .forEach((status, items) -> lines.add(new Line(
+                        "– " + shell.say(status.equals(ItemState.RELEASED) ? "status.in-market" : "status." + status),
+                        items)));
         lines.add(new Line(shell.say("trace.on-the-way"), known.onTheWay()));
         new TreeMap<>(known.held())
                 .forEach((party, items) ->

@@ -30,6 +30,7 @@ public class RecallList {
     private final Shell shell;
     private @Nullable List<Recalling.Published> all;
     private @Nullable List<RecallProgress> opened;
+    private @Nullable List<Recalling.Requested> waiting;
 
     @Inject
     RecallList(Recalling recalling, AnsweringRecalls answering, KnownNames names, Here here, Shell shell) {
@@ -45,6 +46,13 @@ public class RecallList {
             all = recalling.published();
         }
         return all;
+    }
+
+    public List<Recalling.Requested> waiting() {
+        if (waiting == null) {
+            waiting = recalling.waiting();
+        }
+        return waiting;
     }
 
     /** The recall in the address, if it is in force. */

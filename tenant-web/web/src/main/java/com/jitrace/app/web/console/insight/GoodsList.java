@@ -37,8 +37,9 @@ public class GoodsList {
      *
      * @param state issued, released, incoming, way, late, sold or another status
      * @param acts what can be recorded next, the likeliest first; separated by blanks
+     * @param units the cases and pallets in which the goods arrive, in words, or ""
      */
-    public record GoodsLine(GoodsRow row, String product, String state, String acts, long recalled) {}
+    public record GoodsLine(GoodsRow row, String product, String state, String acts, long recalled, String units) {}
 
     private final ListingGoods listing;
     private final CountingRecalled recalls;
@@ -49,6 +50,9 @@ public class GoodsList {
     private @Nullable List<FilterOption> countries;
     private @Nullable List<FilterOption> holders;
     private long movable = -1;
+
+    @Inject
+    private Phrases phrases;
 
     @Inject
     GoodsList(ListingGoods listing, CountingRecalled recalls, KnownNames names, Here here, Shell shell) {
@@ -87,6 +91,7 @@ public class GoodsList {
         Map<String, KnownNames.BatchProduct> products =
                 names.products(groups.stream().map(GoodsGroup::ref).toList());
         Map<GoodsGroup, Long> recalled = recalls.among(groups, products);
+        Map<GoodsGroup, List<String>> units = listing.arrivingIn(groups);
         return page.map(row -> new GoodsLine(
                 row,
                 Optional.ofNullable(products.get(row.group().ref()))
@@ -94,7 +99,15 @@ public class GoodsList {
                         .orElse(row.group().ref()),
                 state(row),
                 acts(row),
-                recalled.getOrDefault(row.group(), 0L)));
+                recalled.getOrDefault(row.group(), 0L),
+                Optional.ofNullable(units.get(row.group()))
+                        .map(labels -> shell.say("goods.named-unit", phrases.some(labels)))
+                        .orElse("")));
+    }
+
+    /** Whether a row of this page that can be chosen has recalled items. */
+    public boolean isAnyRecalled() {
+        return page().rows().stream().anyMatch(line -> line.row().movable() && line.recalled() > 0);
     }
 
     private static String state(GoodsRow row) {

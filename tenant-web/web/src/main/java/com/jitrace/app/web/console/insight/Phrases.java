@@ -96,7 +96,7 @@ public class Phrases {
     }
 
     /** The first names, and how many more there are. */
-    String some(List<String> all) {
+    public String some(List<String> all) {
         String first = all.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining("; "));
         return all.size() > NAMES_SHOWN_MAX
                 ? shell.say("insight.and-more", first, all.size() - NAMES_SHOWN_MAX)

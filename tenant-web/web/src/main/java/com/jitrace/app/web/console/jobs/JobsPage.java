@@ -33,6 +33,7 @@ public class JobsPage {
      * @param state waiting, running, done, failed or cancelled
      * @param advice why it failed and what to do, or ""
      * @param file name of the file for download, or ""
+     * @param imported id of the import that it has recorded, or ""
      */
     public record Row(
             String id,
@@ -46,6 +47,7 @@ public class JobsPage {
             String advice,
             String file,
             String note,
+            String imported,
             boolean cancellable) {
         public boolean isOpen() {
             return state.equals("waiting") || state.equals("running");
@@ -98,6 +100,9 @@ public class JobsPage {
                 job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument()),
                 file,
                 note(job),
+                job.kind().equals("movements") && state.equals("done")
+                        ? job.parameters().text("import")
+                        : "",
                 !job.isOver() && !stopping && Jobs.isCancellableBy(job, user.required()));
     }
 

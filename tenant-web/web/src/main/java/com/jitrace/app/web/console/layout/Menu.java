@@ -36,7 +36,7 @@ final class Menu {
                         new Section("codes", "code", "codes"),
                         new Section("goods", "truck", "goods", "units", "incoming", "receive", "aside", "assemble"),
                         new Section("partners", "people", "partners"),
-                        new Section("alerts", "bell", "reports", "quality", "recalls", "recoveries", "trace"));
+                        new Section("alerts", "bell", "reports", "recalls", "quality", "recoveries", "trace"));
             case DISTRIBUTOR ->
                 List.of(
                         TODAY,
