@@ -265,6 +265,11 @@ class PartsIT {
                 who.outcome(accepted.getJsonArray("submissions").get(0).toString());
         assertThat(outcome.getString("state")).as(outcome.toString()).isEqualTo("REFUSED");
         assertThat(outcome.getString("reason")).isEqualTo(reason);
+        assertThat(outcome.getString("advice")).matches("[A-Z][ -~]+\\.").doesNotContain(reason);
+        assertThat(who.get("/api/v1/submissions/" + outcome.get("id") + "?lang=zh-CN")
+                        .asJsonObject()
+                        .getString("advice"))
+                .endsWith("。");
         System.out.println("parts-6: refused by the chain: " + outcome);
     }
 
