@@ -123,13 +123,18 @@ public class Proposals {
     }
 
     /** Whether this server keeps a key for the signed-in operator. */
-    public boolean keyKept() {
-        return keys.operatorOf(login()).isPresent();
+    private boolean keyKept() {
+        return signer().isPresent();
+    }
+
+    /** The operator whose key this server keeps for the signed-in account. */
+    public Optional<String> signer() {
+        return keys.operatorOf(login());
     }
 
     /** Signs with the key that this server keeps for this account. */
     public Outcome approve(String id) {
-        Optional<String> operator = keys.operatorOf(login());
+        Optional<String> operator = signer();
         if (operator.isEmpty()) {
             return new NotTaken("proposals.no-key");
         }

@@ -30,13 +30,23 @@ public class ProposalsPage {
         this.shell = shell;
     }
 
-    public record Row(String id, String kind, String about, String state, String signed, String until, boolean open) {}
+    /** @param signable whether this server keeps a key of this person that has not signed it yet */
+    public record Row(
+            String id,
+            String kind,
+            String about,
+            String state,
+            String signed,
+            String until,
+            boolean open,
+            boolean signable) {}
 
     public List<Row> all() {
         if (all == null) {
+            Optional<String> signer = proposals.signer();
             all = proposals.all().stream()
                     .sorted(Comparator.comparing(view -> !isFirstOfAll(view)))
-                    .map(this::row)
+                    .map(view -> row(view, signer))
                     .toList();
         }
         return all;
@@ -51,7 +61,7 @@ public class ProposalsPage {
         return all().stream().filter(Row::open).toList();
     }
 
-    private Row row(Proposals.View view) {
+    private Row row(Proposals.View view, Optional<String> signer) {
         return new Row(
                 view.id(),
                 view.kind().name(),
@@ -60,11 +70,8 @@ public class ProposalsPage {
                 shell.say(
                         "proposals.signed", view.signedBy().size(), view.needed(), String.join(", ", view.signedBy())),
                 shell.minute(view.expiresAt()),
-                view.state() == Proposal.State.OPEN);
-    }
-
-    public boolean isKeyKept() {
-        return proposals.keyKept();
+                view.state() == Proposal.State.OPEN,
+                signer.filter(name -> !view.signedBy().contains(name)).isPresent());
     }
 
     public List<String> operators() {
