@@ -146,7 +146,8 @@ class NewBrandIT {
         operator.chooseLabel("chosen", "Helan Estate").fill("codes", "20000");
         operator.page().getByTestId("seen").check();
         operator.click("propose").isTold("It is proposed.");
-        operator.click("approve").isRefused("Another operator must.");
+        assertThat(operator.page().getByTestId("proposal-state").first()).hasText("waits for signatures");
+        assertThat(operator.page().getByTestId("approve")).hasCount(0);
     }
 
     private static void secondAdministrator(Desk mei) {
