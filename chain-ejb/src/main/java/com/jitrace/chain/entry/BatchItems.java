@@ -51,7 +51,11 @@ public record BatchItems(String batch, Ranges ranges) {
     }
 
     static long count(List<BatchItems> items) {
-        return items.stream().mapToLong(i -> i.ranges.count()).sum();
+        long count = 0;
+        for (BatchItems some : items) {
+            count += some.ranges.count();
+        }
+        return count;
     }
 
     /** Reads an optional field: an empty list is written by leaving the field out. */

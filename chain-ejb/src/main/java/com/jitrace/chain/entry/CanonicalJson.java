@@ -111,7 +111,7 @@ public final class CanonicalJson implements Json {
     /** The texts of an array field; empty if the field is absent. */
     public List<String> texts(String name) {
         int place = find(name);
-        return place >= 0 && values[place] instanceof Array array
+        return place >= 0 && values[place] instanceof Array array && !array.values().isEmpty()
                 ? array.values().stream().map(v -> ((Text) v).value()).toList()
                 : List.of();
     }
@@ -165,21 +165,28 @@ public final class CanonicalJson implements Json {
 
     /** Builds an object from fields that arrive in ascending order. */
     static final class Ascending {
-        private final List<String> names = new ArrayList<>(12);
-        private final List<Json> values = new ArrayList<>(12);
+        private String[] names = new String[4];
+        private Json[] values = new Json[4];
+        private int size;
 
         /** Returns false, and adds nothing, if the name is not greater than the last one. */
         boolean add(String name, Json value) {
-            if (!names.isEmpty() && names.get(names.size() - 1).compareTo(name) >= 0) {
+            if (size > 0 && names[size - 1].compareTo(name) >= 0) {
                 return false;
             }
-            names.add(name);
-            values.add(value);
+            if (size == names.length) {
+                names = Arrays.copyOf(names, 2 * size);
+                values = Arrays.copyOf(values, 2 * size);
+            }
+            names[size] = name;
+            values[size++] = value;
             return true;
         }
 
         CanonicalJson object() {
-            return owning(names.toArray(String[]::new), values.toArray(Json[]::new));
+            return size == names.length
+                    ? owning(names, values)
+                    : owning(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
         }
     }
 

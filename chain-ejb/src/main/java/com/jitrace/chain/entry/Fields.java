@@ -67,10 +67,13 @@ final class Fields {
     }
 
     Optional<List<CanonicalJson>> optionalObjects(String name) {
-        return value(name)
-                .map(value -> array(name, value).values().stream()
-                        .map(element -> object(name, element))
-                        .toList());
+        return value(name).map(value -> {
+            List<CanonicalJson> objects = new ArrayList<>();
+            for (Json element : array(name, value).values()) {
+                objects.add(object(name, element));
+            }
+            return objects;
+        });
     }
 
     List<CanonicalJson> objects(String name) {

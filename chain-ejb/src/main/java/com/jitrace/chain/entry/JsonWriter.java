@@ -1,86 +1,121 @@
 package com.jitrace.chain.entry;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Writes the canonical form of RFC 8785 for JSON without fractions and null. */
 final class JsonWriter {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
+    private static final char ASCII_MAX = 0x7f;
 
-    private JsonWriter() {}
+    private byte[] out = new byte[256];
+    private int size;
+
+    private JsonWriter(Json value) {
+        write(value);
+    }
 
     static byte[] canonical(Json value) {
-        return text(value).getBytes(StandardCharsets.UTF_8);
+        JsonWriter writer = new JsonWriter(value);
+        return Arrays.copyOf(writer.out, writer.size);
     }
 
     static String text(Json value) {
-        StringBuilder out = new StringBuilder(256);
-        write(value, out);
-        return out.toString();
+        JsonWriter writer = new JsonWriter(value);
+        return new String(writer.out, 0, writer.size, StandardCharsets.UTF_8);
     }
 
-    private static void write(Json value, StringBuilder out) {
+    private void write(Json value) {
         if (value instanceof Json.Text text) {
-            quote(text.value(), out);
-        } else if (value instanceof Json.Whole whole) {
-            out.append(whole.value());
-        } else if (value instanceof Json.Flag flag) {
-            out.append(flag.value());
-        } else if (value instanceof Json.Array array) {
-            char before = '[';
-            for (Json element : array.values()) {
-                out.append(before);
-                write(element, out);
-                before = ',';
-            }
-            out.append(before == '[' ? "[]" : "]");
-        } else {
-            CanonicalJson object = (CanonicalJson) value;
+            quote(text.value());
+        } else if (value instanceof CanonicalJson object) {
+            put('{');
             for (int i = 0; i < object.size(); i++) {
-                out.append(i == 0 ? '{' : ',');
-                quote(object.name(i), out);
-                out.append(':');
-                write(object.value(i), out);
+                separate(i);
+                quote(object.name(i));
+                put(':');
+                write(object.value(i));
             }
-            out.append(object.size() == 0 ? "{}" : "}");
+            put('}');
+        } else if (value instanceof Json.Array array) {
+            put('[');
+            for (int i = 0; i < array.values().size(); i++) {
+                separate(i);
+                write(array.values().get(i));
+            }
+            put(']');
+        } else {
+            put(value instanceof Json.Whole whole ? Long.toString(whole.value()) : String.valueOf(((Json.Flag) value).value()));
         }
+    }
+
+    private void separate(int place) {
+        if (place > 0) {
+            put(',');
+        }
+    }
+
+    private void room(int bytes) {
+        if (size + bytes > out.length) {
+            out = Arrays.copyOf(out, Math.max(size + bytes, 2 * out.length));
+        }
+    }
+
+    private void put(char ascii) {
+        room(1);
+        out[size++] = (byte) ascii;
+    }
+
+    private void put(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        room(bytes.length);
+        System.arraycopy(bytes, 0, out, size, bytes.length);
+        size += bytes.length;
+    }
+
+    /** Nearly all texts are plain ASCII, which is copied in one pass. */
+    private void quote(String text) {
+        put('"');
+        room(text.length());
+        byte[] to = out;
+        int from = size;
+        int plain = 0;
+        for (; plain < text.length(); plain++) {
+            char c = text.charAt(plain);
+            if (c < 0x20 || c > ASCII_MAX || c == '"' || c == '\\') {
+                break;
+            }
+            to[from + plain] = (byte) c;
+        }
+        size += plain;
+        if (plain < text.length()) {
+            put(escaped(text.substring(plain)));
+        }
+        put('"');
     }
 
     /** RFC 8785 §3.2.2.2: the seven short escapes, \\u00xx for other controls, everything else as it is. */
-    private static void quote(String text, StringBuilder out) {
-        out.append('"');
-        if (isPlain(text)) {
-            out.append(text).append('"');
-            return;
-        }
+    private static String escaped(String text) {
+        StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\b' -> out.append("\\b");
-                case '\t' -> out.append("\\t");
-                case '\n' -> out.append("\\n");
-                case '\f' -> out.append("\\f");
-                case '\r' -> out.append("\\r");
+                case '"' -> escaped.append("\\\"");
+                case '\\' -> escaped.append("\\\\");
+                case '\b' -> escaped.append("\\b");
+                case '\t' -> escaped.append("\\t");
+                case '\n' -> escaped.append("\\n");
+                case '\f' -> escaped.append("\\f");
+                case '\r' -> escaped.append("\\r");
                 default -> {
                     if (c < 0x20) {
-                        out.append("\\u00").append(HEX[c >> 4]).append(HEX[c & 15]);
+                        escaped.append("\\u00").append(HEX[c >> 4]).append(HEX[c & 15]);
                     } else {
-                        out.append(c);
+                        escaped.append(c);
                     }
                 }
             }
         }
-        out.append('"');
-    }
-
-    private static boolean isPlain(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c < 0x20 || c == '"' || c == '\\') {
-                return false;
-            }
-        }
-        return true;
+        return escaped.toString();
     }
 }

@@ -67,10 +67,11 @@ public record Ranges(List<Range> ranges) {
     }
 
     private static int index(String digits) {
-        if (digits.isEmpty()
-                || digits.length() > 8
-                || digits.length() > 1 && digits.charAt(0) == '0'
-                || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        boolean good = !digits.isEmpty() && digits.length() <= 8 && (digits.length() == 1 || digits.charAt(0) != '0');
+        for (int at = 0; good && at < digits.length(); at++) {
+            good = digits.charAt(at) >= '0' && digits.charAt(at) <= '9';
+        }
+        if (!good) {
             throw Malformed.form("not an item index");
         }
         return Integer.parseInt(digits);

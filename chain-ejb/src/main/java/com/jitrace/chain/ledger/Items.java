@@ -1,5 +1,6 @@
 package com.jitrace.chain.ledger;
 
+import java.util.HashSet;
 import static com.jitrace.chain.ledger.RuleViolation.unless;
 
 import com.jitrace.chain.entry.BatchItems;
@@ -30,13 +31,16 @@ final class Items {
     }
 
     static Set<String> products(Context at, List<BatchItems> items) {
-        return items.stream()
-                .map(i -> at.known("batch." + i.batch()).text("product"))
-                .collect(Collectors.toSet());
+        Set<String> products = new HashSet<>();
+        for (BatchItems some : items) {
+            products.add(at.known("batch." + some.batch()).text("product"));
+        }
+        return products;
     }
 
     /** Applies the rule once to each distinct value of a batch. The rule returns the new value or throws {@link RuleViolation}. */
     static void change(Context at, List<BatchItems> items, UnaryOperator<Item> rule) {
+        UnaryOperator<CanonicalJson> change = old -> rule.apply(new Item(old)).remembering(at.leaf()).fields();
         for (BatchItems some : items) {
             int count = (int) at.known("batch." + some.batch()).whole("count");
             Map<CanonicalJson, CanonicalJson> known = new HashMap<>();
@@ -51,11 +55,10 @@ final class Items {
                                 range.last(),
                                 (first, last, value) -> runs.add(new Run(first, last, value)));
                 for (Run run : runs) {
-                    CanonicalJson changed = known.computeIfAbsent(
-                            run.value(),
-                            old -> rule.apply(new Item(old))
-                                    .remembering(at.leaf())
-                                    .fields());
+                    // Hashing a value costs as much as its rule, and most entries meet only one.
+                    CanonicalJson changed = runs.size() == 1 && some.ranges().ranges().size() == 1
+                            ? change.apply(run.value())
+                            : known.computeIfAbsent(run.value(), change);
                     at.state().put(some.batch(), run.first(), run.last(), changed);
                 }
             }

@@ -1,5 +1,7 @@
 package com.jitrace.chain.ledger;
 
+import java.util.List;
+import java.util.ArrayList;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import java.util.LinkedHashSet;
@@ -11,7 +13,7 @@ final class PriorStates {
     static final int PASTS_MAX = 8;
 
     private final Hash leaf;
-    private final Set<CanonicalJson> pasts = new LinkedHashSet<>();
+    private final List<CanonicalJson> pasts = new ArrayList<>(1);
     private boolean tooMany;
 
     PriorStates(Hash leaf) {
@@ -24,14 +26,14 @@ final class PriorStates {
 
     /** Adds the value of an item or unit before the entry. */
     void found(CanonicalJson past) {
-        tooMany |= pasts.size() == PASTS_MAX && !pasts.contains(past);
-        if (!tooMany) {
+        if (!tooMany && !pasts.contains(past)) {
+            tooMany = pasts.size() == PASTS_MAX;
             pasts.add(past);
         }
     }
 
-    Set<CanonicalJson> pasts() {
-        return tooMany ? Set.of() : pasts;
+    List<CanonicalJson> pasts() {
+        return tooMany ? List.of() : pasts;
     }
 
     boolean isEmpty() {

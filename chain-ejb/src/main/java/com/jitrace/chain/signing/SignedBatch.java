@@ -24,7 +24,11 @@ public record SignedBatch(byte[] leaf, List<byte[]> entries) {
     }
 
     public long bytes() {
-        return leaf.length + entries.stream().mapToLong(e -> e.length).sum();
+        long bytes = leaf.length;
+        for (byte[] entry : entries) {
+            bytes += entry.length;
+        }
+        return bytes;
     }
 
     @Override

@@ -282,7 +282,7 @@ final class FrameLog implements AutoCloseable {
         long end = index.end() + frame.capacity();
         if (end > allocated) {
             long grown = (end + growth.stepBytes() - 1) / growth.stepBytes() * growth.stepBytes();
-            file.write(allocated, ByteBuffer.allocate((int) (grown - allocated)));
+            file.write(end, ByteBuffer.allocate((int) (grown - end)));
             allocated = grown;
         }
         file.write(index.end(), frame);
