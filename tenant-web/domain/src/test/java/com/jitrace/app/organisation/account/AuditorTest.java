@@ -83,6 +83,7 @@ class AuditorTest {
                         "records",
                         "of",
                         "refused",
+                        "standings",
                         "lambda")
                 .stream()
                 .noneMatch(reading -> name.equals(reading) || name.startsWith(reading + "$"));
