@@ -1,6 +1,5 @@
 package com.jitrace.chain.entry;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -111,7 +110,9 @@ public final class CanonicalJson implements Json {
     /** The texts of an array field; empty if the field is absent. */
     public List<String> texts(String name) {
         int place = find(name);
-        return place >= 0 && values[place] instanceof Array array && !array.values().isEmpty()
+        return place >= 0
+                        && values[place] instanceof Array array
+                        && !array.values().isEmpty()
                 ? array.values().stream().map(v -> ((Text) v).value()).toList()
                 : List.of();
     }

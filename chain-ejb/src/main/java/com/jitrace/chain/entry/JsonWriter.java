@@ -45,7 +45,10 @@ final class JsonWriter {
             }
             put(']');
         } else {
-            put(value instanceof Json.Whole whole ? Long.toString(whole.value()) : String.valueOf(((Json.Flag) value).value()));
+            put(
+                    value instanceof Json.Whole whole
+                            ? Long.toString(whole.value())
+                            : String.valueOf(((Json.Flag) value).value()));
         }
     }
 

@@ -1,6 +1,5 @@
 package com.jitrace.chain.ledger;
 
-import java.util.HashSet;
 import static com.jitrace.chain.ledger.RuleViolation.unless;
 
 import com.jitrace.chain.entry.BatchItems;
@@ -9,11 +8,11 @@ import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Reason;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** Reads items and writes them back with one more entry in their history. */
 final class Items {
@@ -40,7 +39,8 @@ final class Items {
 
     /** Applies the rule once to each distinct value of a batch. The rule returns the new value or throws {@link RuleViolation}. */
     static void change(Context at, List<BatchItems> items, UnaryOperator<Item> rule) {
-        UnaryOperator<CanonicalJson> change = old -> rule.apply(new Item(old)).remembering(at.leaf()).fields();
+        UnaryOperator<CanonicalJson> change =
+                old -> rule.apply(new Item(old)).remembering(at.leaf()).fields();
         for (BatchItems some : items) {
             int count = (int) at.known("batch." + some.batch()).whole("count");
             Map<CanonicalJson, CanonicalJson> known = new HashMap<>();
@@ -56,9 +56,10 @@ final class Items {
                                 (first, last, value) -> runs.add(new Run(first, last, value)));
                 for (Run run : runs) {
                     // Hashing a value costs as much as its rule, and most entries meet only one.
-                    CanonicalJson changed = runs.size() == 1 && some.ranges().ranges().size() == 1
-                            ? change.apply(run.value())
-                            : known.computeIfAbsent(run.value(), change);
+                    CanonicalJson changed =
+                            runs.size() == 1 && some.ranges().ranges().size() == 1
+                                    ? change.apply(run.value())
+                                    : known.computeIfAbsent(run.value(), change);
                     at.state().put(some.batch(), run.first(), run.last(), changed);
                 }
             }

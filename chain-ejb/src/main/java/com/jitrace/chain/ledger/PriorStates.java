@@ -1,11 +1,9 @@
 package com.jitrace.chain.ledger;
 
-import java.util.List;
-import java.util.ArrayList;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The values that one entry replaced; needed to undo the entry while it is the last one about its goods. Not thread-safe. */
 final class PriorStates {

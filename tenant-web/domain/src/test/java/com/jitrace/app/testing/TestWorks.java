@@ -56,6 +56,11 @@ public final class TestWorks {
     private final List<String> codes;
 
     public TestWorks(int seals) {
+        this(seals, "*");
+    }
+
+    /** @param area where the supplier may work */
+    public TestWorks(int seals, String area) {
         List<Characteristic> wanted = ((SpecificationText.Read)
                         SpecificationText.read("thickness; 2,50; -0,05; +0,05; mm; confidential"))
                 .characteristics();
@@ -68,7 +73,7 @@ public final class TestWorks {
                         new Authorising.Scope(
                                 Set.of(Act.COMMISSION, Act.PACK, Act.SHIP, Act.RECEIVE),
                                 Set.of(seal),
-                                Set.of("*"),
+                                Set.of(area),
                                 now,
                                 now + Duration.ofDays(300).toMillis())));
         application.settle();

@@ -29,6 +29,8 @@ public class Commissioning {
     /** Most entries that are signed as one batch. */
     public static final int ENTRIES_MAX = 500;
 
+    private static final String COMMISSION = "commission";
+
     /**
      * Items with one common record.
      *
@@ -69,6 +71,15 @@ public class Commissioning {
         return familiar.locateFirst(self, ref);
     }
 
+    /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
+    public Optional<UncoveredRegion> uncovered(Session session, Role role, Optional<PlaceInput> where) {
+        return role.own()
+                ? Optional.empty()
+                : recording
+                        .refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
+                        .flatMap(Recorded.Trouble::region);
+    }
+
     /** Adds one entry for each piece, at most {@link #ENTRIES_MAX}, as one row of the outbox; empty when the party never had an authorisation. */
     public Optional<Long> commission(
             Session session, SignedIn who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
@@ -79,7 +90,7 @@ public class Commissioning {
                 new Goods.Loose(items.subList(0, 1)),
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
-        Optional<Details> details = recording.details(session, recording.now("commission", where), share);
+        Optional<Details> details = recording.details(session, recording.now(COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }
@@ -90,7 +101,7 @@ public class Commissioning {
                     Optional.empty(),
                     details.get().withDoc(pieces.get(i).doc())));
         }
-        return Optional.of(outbox.add(session, who.organisation(), role.party().id(), "commission", who, statements));
+        return Optional.of(outbox.add(session, who.organisation(), role.party().id(), COMMISSION, who, statements));
     }
 
     private static BatchItems items(Piece piece) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.capture;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -196,12 +197,15 @@ public class Recording {
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
     Optional<Recorded.Trouble> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
-        return share.own()
-                ? Optional.empty()
-                : refusal(
-                        model.authorisations(session),
-                        share.party().id(),
-                        new Wanted(act, share.products(), where.map(PlaceInput::region), clock.millis()));
+        return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
+    }
+
+    Optional<Recorded.Trouble> refusal(
+            Session session, String act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+        return refusal(
+                model.authorisations(session),
+                partner.id(),
+                new Wanted(act, products, where.map(PlaceInput::region), clock.millis()));
     }
 
     static Optional<Recorded.Trouble> refusal(List<CertifiedAuthorisation> all, String party, Wanted wanted) {

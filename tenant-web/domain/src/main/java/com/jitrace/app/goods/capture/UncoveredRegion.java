@@ -14,6 +14,11 @@ import java.util.stream.Collectors;
 public record UncoveredRegion(String region, List<String> allowed) {
     private static final int NAMED_MAX = 12;
 
+    /** For a sentence whose language is not known yet. */
+    public String allowedCodes() {
+        return String.join(", ", allowed);
+    }
+
     String sentence(Texts texts) {
         String named = allowed.stream()
                 .limit(NAMED_MAX)

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.goods.capture.Commissioning;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import java.util.Set;
@@ -25,6 +26,10 @@ record Assignment(
 
     String product() {
         return number.productId();
+    }
+
+    Commissioning.Role role() {
+        return new Commissioning.Role(party, own, product());
     }
 
     boolean mayUse(String ref) {

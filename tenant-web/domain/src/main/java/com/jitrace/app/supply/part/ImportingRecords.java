@@ -2,6 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.capture.Commissioning;
 import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.UncoveredRegion;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
@@ -207,6 +208,7 @@ public class ImportingRecords {
         boolean held =
                 result.faults().stream().anyMatch(fault -> !fault.kind().isDeviation() || !wish.withDeviations());
         boolean nothing = result.good().stream().noneMatch(wish::takes);
+        Optional<Assignment> assignment = assignment(who.organisation(), found.get());
         return databases.of(who.organisation(), session -> {
             writing.alone(session);
             PartImport row = session.find(PartImport.class, id, LockModeType.PESSIMISTIC_WRITE);
@@ -219,6 +221,13 @@ public class ImportingRecords {
             }
             if (nothing) {
                 return new NotTaken("movements.nothing");
+            }
+            Optional<UncoveredRegion> uncovered =
+                    assignment.flatMap(one -> commissioning.uncovered(session, one.role(), wish.where()));
+            if (uncovered.isPresent()) {
+                return new NotTaken(
+                        "part.region",
+                        Sentence.of("part.region", uncovered.get().allowedCodes()));
             }
             Job job = jobs.start(
                     session,

@@ -28,6 +28,7 @@ public record RecordFault(int row, String subject, String value, Kind kind, Stri
         NUMBER_AMBIGUOUS,
         SERIAL_LONG,
         CERTIFICATE_FORM,
+        REGION,
         MISSING,
         WRONG_UNIT,
         OUT_OF_TOLERANCE,

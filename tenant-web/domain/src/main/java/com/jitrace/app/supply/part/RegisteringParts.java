@@ -3,6 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.goods.capture.Commissioning;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.capture.UncoveredRegion;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
@@ -113,6 +114,15 @@ public class RegisteringParts {
             writing.alone(session);
             if (!writing.registered(session, List.of(record)).isEmpty()) {
                 return refused(record.subject(), Kind.REGISTERED_ALREADY);
+            }
+            Optional<UncoveredRegion> uncovered = commissioning.uncovered(session, assignment.role(), where);
+            if (uncovered.isPresent()) {
+                return new NotRegistered(List.of(new RecordFault(
+                        0,
+                        "",
+                        uncovered.get().region(),
+                        Kind.REGION,
+                        uncovered.get().allowedCodes())));
             }
             Optional<WritingRecords.Written> written = writing.write(session, who, assignment, List.of(record), where);
             return written.isEmpty()

@@ -118,8 +118,7 @@ class WritingRecords {
                     record.last(),
                     committed.get(i).commitment()));
         }
-        Commissioning.Role role = new Commissioning.Role(assignment.party(), assignment.own(), assignment.product());
-        Optional<Long> row = commissioning.commission(session, who, role, pieces, where);
+        Optional<Long> row = commissioning.commission(session, who, assignment.role(), pieces, where);
         row.ifPresent(id -> keep(session, assignment, records, committed, id));
         return row.map(id -> new Written(
                 id, committed.stream().map(PartRecord.Committed::commitment).toList()));

@@ -89,7 +89,7 @@ public class RecordFilePage {
         ImportingRecords.Outcome result =
                 importing.commit(id(), new ImportingRecords.Wish(leaveOut, withDeviations, place.where()));
         return result instanceof ImportingRecords.NotTaken not
-                ? shell.refuse(shell.say(not.code()))
+                ? shell.refuse(not.why().in(shell.text()))
                 : "/console/partrecords.xhtml?id=" + id() + "&faces-redirect=true";
     }
 
