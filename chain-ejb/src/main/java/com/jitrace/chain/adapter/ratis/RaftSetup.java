@@ -24,11 +24,11 @@ import org.apache.ratis.util.TimeDuration;
 /** Creates this node's Raft server from its files, with the project's settings and the node's certificates. */
 final class RaftSetup {
     private static final System.Logger LOG = System.getLogger(RaftSetup.class.getName());
-    /**
-     * Number of entries between two snapshots. Older entries are not needed, but Ratis deletes its log only file by file and in steps of at least
-     * 1,024 entries ({@code raft.server.log.purge.gap}); a start reads the remaining ones again.
-     */
+    /** Number of entries between two snapshots. Older entries are not needed. */
     private static final int SNAPSHOT_ENTRIES = 100;
+
+    /** Ratis deletes its log file by file, and at least this many entries at once; a start reads the remaining ones again. */
+    private static final int PURGE_ENTRIES_MIN = 512;
 
     /** A new member that does not catch up within this time is tried again later. */
     private static final int JOIN_SECONDS_MAX = 10;
@@ -112,6 +112,7 @@ final class RaftSetup {
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(LOG_FILE));
         RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(START_BYTES_MIN));
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);
+        RaftServerConfigKeys.Log.setPurgeGap(p, PURGE_ENTRIES_MIN);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(p, false);
         // With log metadata each block costs a second entry, sync and round, only to say that the first is committed.
         // Followers learn that from the leader's vote, or with the next entry or heartbeat.

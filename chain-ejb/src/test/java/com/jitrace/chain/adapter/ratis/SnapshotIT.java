@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class SnapshotIT {
     private static final int BODY_BYTES = 128 * 1024;
-    /** Ratis deletes at least 1,024 log entries at once ({@code raft.server.log.purge.gap}); every second entry is its own. */
+    /** More than Ratis deletes at once, and than lie between two snapshots. */
     private static final int MISSED = 750;
 
     @TempDir

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,9 @@ final class ThreeServers implements AutoCloseable {
 
     /** One of its own, because servers of another test may run beside these. */
     private final String chain = HexFormat.of().toHexDigits(chance.nextLong()).repeat(4);
+
+    /** The last body that each was told of. */
+    final Map<String, String> announced = new ConcurrentHashMap<>();
 
     private final Path home;
     private final Map<String, Integer> ports = new TreeMap<>();
@@ -88,9 +92,17 @@ final class ThreeServers implements AutoCloseable {
         BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
         seen.put(name, bodies);
         running.put(name, ordering);
-        ordering.start(body -> {
-            bodies.add(new String(body, StandardCharsets.US_ASCII).strip());
-            return Ordering.Taking.DONE;
+        ordering.start(new Ordering.Consumer() {
+            @Override
+            public Ordering.Taking ordered(byte[] body) {
+                bodies.add(new String(body, StandardCharsets.US_ASCII).strip());
+                return Ordering.Taking.DONE;
+            }
+
+            @Override
+            public void announced(byte[] body) {
+                announced.put(name, new String(body, StandardCharsets.US_ASCII).strip());
+            }
         });
     }
 
