@@ -241,10 +241,15 @@ final class FrameLog implements AutoCloseable {
         sync();
     }
 
+    /** Whether the next frame begins a file. */
+    boolean full() {
+        return out.isEmpty() || index.end() >= growth.fileBytesMax();
+    }
+
     /** Makes sure that the file for the next frame exists durably. */
     void prepare() throws IOException {
         begin("a write");
-        if (out.isEmpty() || index.end() >= growth.fileBytesMax()) {
+        if (full()) {
             next();
         }
         corrupt = Optional.empty();

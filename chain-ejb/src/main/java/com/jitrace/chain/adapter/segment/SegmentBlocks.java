@@ -242,7 +242,11 @@ public final class SegmentBlocks implements Blocks {
         if (journal.full()) {
             emptyJournal();
         }
-        segments.prepare();
+        if (segments.full()) {
+            // Only a block in the last file can be replaced, so the one before needs its certificate for good.
+            sync();
+            segments.prepare();
+        }
         journal.append(new Journal.Step(segments.size() + 1, firstIndex, body, next, fleeting));
         fleeting = Optional.empty();
         watermark = next;

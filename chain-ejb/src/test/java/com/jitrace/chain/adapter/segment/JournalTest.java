@@ -1,6 +1,7 @@
 package com.jitrace.chain.adapter.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.validator.Watermark;
@@ -95,6 +96,30 @@ class JournalTest {
         disk.replace(files);
         assertThat(disk.blocks(CHAIN).haltReason())
                 .hasValueSatisfying(why -> assertThat(why).contains("wrong checksum", "journal"));
+    }
+
+    /** Found by the simulation: an empty file stood behind the block, so it could not be cut. */
+    @Test
+    void aBlockThatLostItsCertificateAtTheEndOfAFileCanBeReplaced() throws IOException {
+        byte[] large = new byte[13_000];
+        int replaced = 0;
+        for (int seed = 0; seed < 200; seed++) {
+            SimulatedDisk disk = new SimulatedDisk(new Random(seed));
+            SegmentBlocks blocks = with(0, disk.blocks(CHAIN));
+            blocks.append(10, large);
+            blocks.watermark(mark(1));
+            blocks.certify("note 1");
+            disk.plan(SimulatedDisk.Fault.CUT_BEFORE, seed % 10);
+            assertThatThrownBy(() -> blocks.append(20, body(2))).isInstanceOf(PowerCut.class);
+            disk.start(true);
+            SegmentBlocks again = with(0, disk.blocks(CHAIN));
+            if (again.certified() == 0) {
+                again.replace(10, body(1), "note 1");
+                assertThat(again.body(1)).isEqualTo(body(1));
+                replaced++;
+            }
+        }
+        assertThat(replaced).isPositive();
     }
 
     /** A client's thread syncs the certificate that it is about to see. */
