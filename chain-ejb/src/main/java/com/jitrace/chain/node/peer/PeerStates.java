@@ -111,13 +111,12 @@ public final class PeerStates {
                 continue;
             }
             Optional<PeerMessage.Standing> answer = Optional.ofNullable(answers.get(name));
-            Optional<String> voted = answer.flatMap(PeerMessage.Standing::vote)
-                    .flatMap(Vote::parse)
-                    .filter(v -> v.text().size() > size)
-                    .map(v -> v.text().text());
+            // A validator may have voted after its answer, for an ordered block that this leader has skipped.
+            Optional<String> voted = answer.flatMap(standing -> vote(standing, size))
+                    .or(() -> Optional.ofNullable(last.get(name)).flatMap(heard -> vote(heard.standing(), size)));
             voted.ifPresent(
                     text -> byText.computeIfAbsent(text, t -> new ArrayList<>()).add(name));
-            silent += answer.isEmpty() ? 1 : 0;
+            silent += answer.isEmpty() && voted.isEmpty() ? 1 : 0;
             free += answer.isPresent() && voted.isEmpty() ? 1 : 0;
         }
         List<String> most = byText.entrySet().stream()
@@ -127,6 +126,13 @@ public final class PeerStates {
                 .map(Map.Entry::getValue)
                 .orElse(List.of());
         return new Choice(List.copyOf(most), silent == 0 || most.size() + free >= set.quorum());
+    }
+
+    private static Optional<String> vote(PeerMessage.Standing standing, long aboveSize) {
+        return standing.vote()
+                .flatMap(Vote::parse)
+                .filter(v -> v.text().size() > aboveSize)
+                .map(v -> v.text().text());
     }
 
     /** How far this node's clock is ahead of the median of all validators that were heard, in milliseconds; negative if it is behind. */

@@ -80,6 +80,19 @@ class PeerStatesTest {
         assertThat(standings.choice(SET, "v4", 98)).isEqualTo(new PeerStates.Choice(List.of("v2"), true));
     }
 
+    /** Found by the simulation: the leader had skipped the block, proposed its own, and split the votes. */
+    @Test
+    void aVoteAfterTheAnswerIsTakenUpToo() {
+        says("v2", NOW);
+        PeerMessage.Standing voted = standings.all().values().iterator().next();
+        standings.newRound(NOW);
+        standings.hear(
+                "v2", new PeerMessage.Standing(7, Optional.empty(), NOW, Optional.empty(), 0, standings.round()), NOW);
+        assertThat(standings.choice(SET, "v4", 98).voters()).isEmpty();
+        standings.hear("v2", voted, NOW);
+        assertThat(standings.choice(SET, "v4", 98).voters()).containsExactly("v2");
+    }
+
     @Test
     void whoeverSaidSomethingLatelyIsHeardValidatorOrNot() {
         says("w1", NOW);
