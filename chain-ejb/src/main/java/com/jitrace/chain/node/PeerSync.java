@@ -152,7 +152,8 @@ final class PeerSync implements Runnable, Peers.Listener {
         } else if (message instanceof PeerMessage.Offer offer) {
             batches.take(from, offer);
         } else if (message instanceof PeerMessage.Answers answers) {
-            answers.refusals().keySet().forEach(batches::refusedElsewhere);
+            // sorted, because the map's own order differs from one process to the next
+            answers.refusals().keySet().stream().sorted().forEach(batches::refusedElsewhere);
         }
     }
 

@@ -131,7 +131,7 @@ final class Life {
         }
     }
 
-    /** A node that was just started may only have halted if its disk failed. */
+    /** A node may only have halted if its disk failed. */
     private void sound(Member member) {
         Optional<String> haltReason = member.haltReason();
         if (haltReason.isPresent() && !reported(member)) {
@@ -276,6 +276,9 @@ final class Life {
                 // Not each time: a node that nobody asks leaves its last certificate to the next block's sync.
                 if (member.liar.isEmpty() && chance.nextInt(4) == 0) {
                     member.act(() -> customers.look(member));
+                    if (member.up()) {
+                        sound(member); // that sync may have failed
+                    }
                 }
             }
         }

@@ -117,6 +117,10 @@ final class Settlers {
                 toReport.remove(one);
             }
         } else if (document.isEmpty()) {
+            if (!record.bearable(members, absent)) {
+                // A power cut took a certificate that nobody had seen, so the set of an earlier height must report.
+                absent.clear();
+            }
             toReport.addAll(missing());
             if (toReport.isEmpty()) {
                 sign();
