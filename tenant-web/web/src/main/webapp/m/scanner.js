@@ -4,9 +4,13 @@ import {button, filePicker, h, pause, Refusal, say} from './ui.js';
 const FORMATS = ['qr_code', 'data_matrix'], CAMERA_PIXELS_MAX = 1920, PHOTO_PIXELS_MAX = 2400, LOOK_MILLIS = 150, HINT_MILLIS = 10000;
 let worker, turn = Promise.resolve();
 
-async function read(source, width, height, pixelsMax) {
+async function browserReads() {
   const known = await globalThis.BarcodeDetector?.getSupportedFormats() || [];
-  if (FORMATS.every(format => known.includes(format))) return (await new BarcodeDetector({formats: FORMATS}).detect(source))[0]?.rawValue;
+  return FORMATS.every(format => known.includes(format));
+}
+
+async function read(source, width, height, pixelsMax) {
+  if (await browserReads()) return (await new BarcodeDetector({formats: FORMATS}).detect(source))[0]?.rawValue;
   const scale = Math.min(1, pixelsMax / Math.max(width, height)), canvas = h('canvas', {width: Math.ceil(width * scale), height: Math.ceil(height * scale)});
   const context = canvas.getContext('2d');
   context.drawImage(source, 0, 0, canvas.width, canvas.height);
@@ -24,8 +28,10 @@ const inWorker = picture => new Promise((found, failed) => {
   worker.postMessage(picture);
 });
 
-/** Loads the reader, so that it is there when the network is not. */
-export const prepare = () => read(h('canvas'), 1, 1, 1);
+/** Lets worker.js keep the reader, so that it is there when the network is not. */
+export async function prepare() {
+  if (!await browserReads()) navigator.serviceWorker?.ready.then(({active}) => active.postMessage('reader'));
+}
 
 async function watch(video, hint, take) {
   const stream = await navigator.mediaDevices?.getUserMedia({video: {facingMode: 'environment', width: {ideal: 1920}}}).catch(() => undefined);

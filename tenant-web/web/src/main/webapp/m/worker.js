@@ -4,6 +4,8 @@ const FILES = ['', 'app.css', 'icon.svg', 'words?lang=en', 'words?lang=zh-CN',
   ...['app', 'ui', 'store', 'server', 'keys', 'keeper', 'shelf', 'owned', 'scanner', 'place', 'outbox'].map(name => name + '.js'),
   ...['home', 'claim', 'items', 'give', 'take', 'share', 'key', 'recover', 'check', 'work'].map(name => `screens/${name}.js`),
 ].map(file => '/m/' + file).concat('/static/verifier.js', '/static/icons.svg');
+/** A megabyte, so it is kept only for those who work with the app. */
+const READER = ['/m/code-reader.js', '/static/code-reader.js', '/static/zxing-reader.js', '/static/zxing-reader.wasm'];
 
 addEventListener('install', event => event.waitUntil(caches.open(CACHE).then(cache => cache.addAll(FILES)).then(() => skipWaiting())));
 addEventListener('activate', event => event.waitUntil(clients.claim()));
@@ -16,6 +18,8 @@ async function newest(address) {
   });
   return kept ? Promise.race([fetched.catch(() => kept), new Promise(late => setTimeout(late, NETWORK_MILLIS_MAX, kept))]) : fetched;
 }
+
+addEventListener('message', event => event.waitUntil(Promise.allSettled(READER.map(newest))));
 
 addEventListener('fetch', event => {
   const {pathname, search} = new URL(event.request.url);

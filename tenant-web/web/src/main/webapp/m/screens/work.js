@@ -67,6 +67,5 @@ export async function work(screen, act) {
   const others = (await scans()).filter(scan => scan.account !== worker.account && scan.state !== 'recorded').length;
   screen.show(h('p', `${worker.name} · ${worker.organisation}`), ACTS.map(one => link('work.' + one, '#work/' + one, '.plain')),
     await listed(scan => scan.account === worker.account), others && aside('work.others', others), h('a.text', {href: '#work/place'}, say('work.place', place.name)));
-  // without it the camera's button says so itself
-  await prepare().catch(expecting('SCANNER'));
+  await prepare();
 }

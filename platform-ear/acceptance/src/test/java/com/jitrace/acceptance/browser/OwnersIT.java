@@ -328,7 +328,7 @@ class OwnersIT {
 
     @ParameterizedTest
     @MethodSource("languages")
-    void salesWithoutANetworkAreRecordedOnceEach(String language) {
+    void salesWithoutANetworkAreRecordedOnceEach(String language) throws IOException {
         List<String> codes =
                 Stream.generate(LABELS::remove).limit(5).map(SealedLabel::code).toList();
         try (Phone shop = new Phone(site, browser, language)) {
@@ -344,10 +344,10 @@ class OwnersIT {
                     .sees("field.place")
                     .tap("next")
                     .sees("work.sales");
-            page.evaluate("navigator.serviceWorker.ready.then(() => true)");
-            page.context().setOffline(true);
-            shop.tap("work.sales");
-            for (String code : codes) {
+            shop.keepsTheReader().page().context().setOffline(true);
+            shop.tap("work.sales").choose("scan.photo", Phone.photoOf(codes.getFirst()));
+            assertThat(page.locator("main")).containsText(codes.getFirst());
+            for (String code : codes.subList(1, codes.size())) {
                 assertThat(shop.type("code", code).tap("work.add").page().locator("main"))
                         .containsText(code);
             }

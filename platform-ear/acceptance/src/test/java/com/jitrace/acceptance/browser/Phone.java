@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.zxing.common.BitMatrix;
 import com.jitrace.rules.Shown;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 
 /** A person's phone with the app: a browser profile of its own, in a network of its own. Texts are named by their keys, so a walk fits both languages. */
 final class Phone implements AutoCloseable {
@@ -148,6 +152,29 @@ final class Phone implements AutoCloseable {
         Path file = FILES.resolve("qr.png");
         page.getByTestId("qr").screenshot(new Locator.ScreenshotOptions().setPath(file));
         return file;
+    }
+
+    /** A photo of a label with this text. */
+    static Path photoOf(String text) throws IOException {
+        BitMatrix dots = FakeCamera.Symbol.qr(text).dots();
+        BufferedImage picture = new BufferedImage(dots.getWidth(), dots.getHeight(), BufferedImage.TYPE_INT_RGB);
+        for (int y = 0; y < dots.getHeight(); y++) {
+            for (int x = 0; x < dots.getWidth(); x++) {
+                picture.setRGB(x, y, dots.get(x, y) ? 0 : -1);
+            }
+        }
+        Path file = FILES.resolve("label.png");
+        ImageIO.write(picture, "png", file.toFile());
+        return file;
+    }
+
+    /** Waits until the app has stored the reader of codes, which it fetches in the background. */
+    Phone keepsTheReader() {
+        page.waitForCondition(() -> Boolean.TRUE.equals(page.evaluate(
+                "Promise.all(['/m/code-reader.js', '/static/code-reader.js', '/static/zxing-reader.js', '/static/zxing-reader.wasm']"
+                        + ".map(file => caches.match(file, {ignoreVary: true})))"
+                        + ".then(kept => kept.every(Boolean) && !!navigator.serviceWorker.controller)")));
+        return this;
     }
 
     Path certificate(String form) {
