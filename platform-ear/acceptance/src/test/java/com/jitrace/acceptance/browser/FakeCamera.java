@@ -5,6 +5,7 @@ import com.google.zxing.EncodeHintType;
 import com.google.zxing.WriterException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.datamatrix.DataMatrixWriter;
+import com.google.zxing.oned.Code128Writer;
 import com.google.zxing.qrcode.QRCodeWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -15,11 +16,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A film for Chromium's fake camera (YUV4MPEG2): it shows the codes one after the other, with a blank before each, and repeats. */
 final class FakeCamera {
-    private static final int WIDTH = 320;
+    private static final int WIDTH_MIN = 320;
     private static final int HEIGHT = 240;
     private static final int A_SECOND = 10;
     private static final int SHOWN_FRAMES = 3 * A_SECOND;
@@ -27,6 +27,7 @@ final class FakeCamera {
     private static final byte WHITE = (byte) 235;
     private static final byte BLACK = 16;
     private static final byte NO_COLOUR = (byte) 128;
+    private static final char FNC1 = 'ñ';
 
     private FakeCamera() {}
 
@@ -40,18 +41,25 @@ final class FakeCamera {
                             : Map.of(EncodeHintType.CHARACTER_SET, "UTF-8"));
         }
 
-        /** The symbol for which a scanner sends this text; empty when its symbology identifier is that of a bar code. */
-        static Optional<Symbol> scannedAs(String sent) {
+        /** The symbol for which a scanner sends this text. */
+        static Symbol scannedAs(String sent) {
             if (!sent.startsWith("]")) {
-                return Optional.of(qr(sent));
+                return qr(sent);
             }
             String data = sent.substring(3).replaceFirst("^\035", "");
             return switch (sent.substring(0, 3)) {
-                case "]d2" -> Optional.of(gs1DataMatrix(data));
-                case "]Q3" -> Optional.of(qr(data, Map.of(EncodeHintType.GS1_FORMAT, true)));
-                case "]Q1" -> Optional.of(qr(data));
-                default -> Optional.empty();
+                case "]d2" -> gs1DataMatrix(data);
+                case "]Q3" -> qr(data, Map.of(EncodeHintType.GS1_FORMAT, true));
+                case "]Q1" -> qr(data);
+                case "]C0" -> bars(data);
+                case "]C1" -> bars(FNC1 + data.replace('\035', FNC1));
+                default -> throw new IllegalArgumentException("no symbol for " + sent);
             };
+        }
+
+        private static Symbol bars(String text) {
+            return new Symbol(new Code128Writer()
+                    .encode(text, BarcodeFormat.CODE_128, 0, HEIGHT / 2, Map.of(EncodeHintType.MARGIN, 40)));
         }
 
         private static Symbol qr(String text, Map<EncodeHintType, Object> hints) {
@@ -82,12 +90,14 @@ final class FakeCamera {
     }
 
     private static String[] seeing(Path film, List<Symbol> codes, int blankFrames, int shownFrames) throws IOException {
+        int widest = codes.stream().mapToInt(code -> code.dots().getWidth()).reduce(WIDTH_MIN, Math::max);
+        int width = widest + widest % 2;
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(film))) {
-            out.write(("YUV4MPEG2 W" + WIDTH + " H" + HEIGHT + " F" + A_SECOND + ":1 Ip A1:1 C420jpeg\n")
+            out.write(("YUV4MPEG2 W" + width + " H" + HEIGHT + " F" + A_SECOND + ":1 Ip A1:1 C420jpeg\n")
                     .getBytes(StandardCharsets.US_ASCII));
             for (Symbol code : codes) {
-                frames(out, nothing(), blankFrames);
-                frames(out, picture(code.dots()), shownFrames);
+                frames(out, nothing(width), blankFrames);
+                frames(out, picture(code.dots(), width), shownFrames);
             }
         }
         return new String[] {
@@ -98,7 +108,7 @@ final class FakeCamera {
     }
 
     private static void frames(OutputStream out, byte[] grey, int count) throws IOException {
-        byte[] colours = new byte[WIDTH * HEIGHT / 2];
+        byte[] colours = new byte[grey.length / 2];
         Arrays.fill(colours, NO_COLOUR);
         for (int i = 0; i < count; i++) {
             out.write("FRAME\n".getBytes(StandardCharsets.US_ASCII));
@@ -107,20 +117,20 @@ final class FakeCamera {
         }
     }
 
-    private static byte[] nothing() {
-        byte[] grey = new byte[WIDTH * HEIGHT];
+    private static byte[] nothing(int width) {
+        byte[] grey = new byte[width * HEIGHT];
         Arrays.fill(grey, WHITE);
         return grey;
     }
 
-    private static byte[] picture(BitMatrix dots) {
-        byte[] grey = nothing();
-        int left = (WIDTH - dots.getWidth()) / 2;
+    private static byte[] picture(BitMatrix dots, int width) {
+        byte[] grey = nothing(width);
+        int left = (width - dots.getWidth()) / 2;
         int top = (HEIGHT - dots.getHeight()) / 2;
         for (int y = 0; y < dots.getHeight(); y++) {
             for (int x = 0; x < dots.getWidth(); x++) {
                 if (dots.get(x, y)) {
-                    grey[(y + top) * WIDTH + x + left] = BLACK;
+                    grey[(y + top) * width + x + left] = BLACK;
                 }
             }
         }

@@ -24,10 +24,10 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -160,18 +160,19 @@ class OrdinaryInputsIT {
     }
 
     @Test
-    void eachFormThatASymbolCanCarryNamesItsItemThroughTheCamera() throws IOException {
+    void eachFormNamesItsItemThroughTheCamera() throws IOException {
         Map<String, String> unseen = new TreeMap<>();
         List<FakeCamera.Symbol> symbols = new ArrayList<>();
         for (int i = 0; i < forms("", "0").size(); i++) {
             String[] row = codes.get(100 + i);
             String form = forms(row[2], row[1]).get(i);
-            Optional<FakeCamera.Symbol> symbol = FakeCamera.Symbol.scannedAs(form);
-            if (symbol.isPresent()) {
-                symbols.add(symbol.get());
-                unseen.put(row[2].substring(0, 5) + "/" + (100 + i), form);
-            }
+            symbols.add(FakeCamera.Symbol.scannedAs(form));
+            unseen.put(row[2].substring(0, 5) + "/" + (100 + i), form);
         }
+        // the bar codes of a carrier and of a lot must make no scan
+        symbols.add(FakeCamera.Symbol.scannedAs("]C012345678901234567890"));
+        symbols.add(FakeCamera.Symbol.scannedAs("]C110L7"));
+        Collections.rotate(symbols, 2);
         Set<String> items = Set.copyOf(unseen.keySet());
         assertThat(items).hasSizeGreaterThan(30);
         String gate = gate("Camera");
@@ -353,6 +354,13 @@ class OrdinaryInputsIT {
         String path = "/api/v1/imports?act=sell";
         String header = "Code;Region;Ort\n";
         String rows = codes.stream().map(row -> row[2] + ";Hessen;Gießen\n").collect(Collectors.joining());
+        FilePayload workbook = Workbook.of("", (header + rows).replace(';', ','));
+        for (int round = 0; round < 3; round++) {
+            long begun = System.nanoTime();
+            HttpResponse<String> answer = brand.upload(path, workbook.mimeType, workbook.buffer);
+            System.out.printf("inputs: 10,000 rows of a workbook: %.1f s%n", (System.nanoTime() - begun) / 1e9);
+            assertThat(answer.body()).contains("\"rows\":10000");
+        }
         for (int times : new int[] {1, 1, 1, 10}) {
             long begun = System.nanoTime();
             HttpResponse<String> answer = brand.call("POST", path, "text/csv", header + rows.repeat(times));
