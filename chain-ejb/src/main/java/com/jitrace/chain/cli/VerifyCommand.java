@@ -38,6 +38,8 @@ record VerifyCommand(List<String> places, Optional<Path> resume, PrintStream out
             Verification.Result result = verification.run();
             for (int i = 1; i < places.size() && result instanceof Verification.Sound; i++) {
                 try (Source other = source(places.get(i))) {
+                    // a wrong address has no checkpoint either, and must not pass as a view without a fork
+                    other.genesis();
                     result = other.checkpoint().flatMap(verification::confront).orElse(result);
                 }
             }

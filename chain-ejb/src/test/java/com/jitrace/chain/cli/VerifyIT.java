@@ -24,9 +24,11 @@ import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.SeedFile;
 import com.jitrace.chain.wiring.Settings;
+import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,6 +166,23 @@ class VerifyIT {
     void nothingToReadIsNoVerdict() {
         assertThat(verify(home.resolve("nowhere").toString())).isEqualTo(VerifyCommand.UNREADABLE);
         assertThat(verify("http://127.0.0.1:1")).isEqualTo(VerifyCommand.UNREADABLE);
+    }
+
+    @Test
+    void anotherViewAtAWrongAddressIsNotPassedOver() throws Exception {
+        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            assertThat(opened.node().awaitBlockAfter(0, 60_000)).isTrue();
+        }
+        HttpServer nothing = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        nothing.start();
+        try {
+            assertThat(verify(
+                            home.toString(),
+                            "http://127.0.0.1:" + nothing.getAddress().getPort()))
+                    .isEqualTo(VerifyCommand.UNREADABLE);
+        } finally {
+            nothing.stop(0);
+        }
     }
 
     @Test
