@@ -93,7 +93,7 @@ public final class Node implements ChainGateway, AutoCloseable {
     private final BatchIntake intake;
     private final PeerSync peers;
     private final BlockProposer proposer;
-    private final FinalityLatency lags = new FinalityLatency();
+    private final FinalityLatency lags;
     private final Overview overview;
     private final List<Thread> threads;
     private final AtomicBoolean validating = new AtomicBoolean();
@@ -101,6 +101,7 @@ public final class Node implements ChainGateway, AutoCloseable {
 
     private Node(Parts parts) {
         this.parts = parts;
+        this.lags = new FinalityLatency(parts.clock().millis());
         this.equivocations = new EquivocationStore(parts.evidence());
         this.ledger = new Ledger(OpenedBatch::signedBy, parts.epochs());
         this.chain = new Chain(parts, ledger, pool::opened, new Watch());

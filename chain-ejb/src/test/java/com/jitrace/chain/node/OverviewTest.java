@@ -104,8 +104,9 @@ class OverviewTest {
 
     @Test
     void theLagIsTheMedianOfTheNewestBlocks() {
-        FinalityLatency lags = new FinalityLatency();
-        assertThat(lags.median()).isEmpty();
+        FinalityLatency lags = new FinalityLatency(1_000);
+        lags.certified(999, 5_000);
+        assertThat(lags.median()).as("a block that was only caught up").isEmpty();
         lags.certified(1_000, 900);
         assertThat(lags.median()).contains(new NetworkState.Finality(0, 1));
         lags.certified(1_000, 1_500);
