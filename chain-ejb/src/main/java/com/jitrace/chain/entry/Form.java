@@ -123,14 +123,14 @@ final class Form {
         return List.copyOf(values);
     }
 
-    /** Lower-case digits only. A loop instead of a pattern, because every statement has several of these values. */
+    /** Lower-case digits only. Every statement has several such values, and a branch for each digit would be guessed wrong again and again. */
     private static String hexDigits(String value, int digits) {
-        boolean good = value.length() == digits;
-        for (int i = 0; good && i < digits; i++) {
+        int outside = 0;
+        for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
-            good = c >= '0' && c <= '9' || c >= 'a' && c <= 'f';
+            outside |= ((c - '0') | ('9' - c)) & ((c - 'a') | ('f' - c));
         }
-        if (!good) {
+        if (outside < 0 || value.length() != digits) {
             throw Malformed.form("not " + digits + " hex digits");
         }
         return value;

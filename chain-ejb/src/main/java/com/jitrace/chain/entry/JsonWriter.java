@@ -6,7 +6,13 @@ import java.util.Arrays;
 /** Writes the canonical form of RFC 8785 for JSON without fractions and null. */
 final class JsonWriter {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
-    private static final char ASCII_MAX = 0x7f;
+    private static final boolean[] PLAIN = new boolean[256];
+
+    static {
+        for (int b = 0x20; b < PLAIN.length; b++) {
+            PLAIN[b] = b != '"' && b != '\\';
+        }
+    }
 
     private byte[] out = new byte[256];
     private int size;
@@ -70,30 +76,24 @@ final class JsonWriter {
     }
 
     private void put(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        put(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void put(byte[] bytes) {
         room(bytes.length);
         System.arraycopy(bytes, 0, out, size, bytes.length);
         size += bytes.length;
     }
 
-    /** Nearly all texts are plain ASCII, which is copied in one pass. */
+    /** Nearly all texts need no escape, and are copied whole. */
     private void quote(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        boolean plain = true;
+        for (byte b : bytes) {
+            plain &= PLAIN[b & 0xff];
+        }
         put('"');
-        room(text.length());
-        byte[] to = out;
-        int from = size;
-        int plain = 0;
-        for (; plain < text.length(); plain++) {
-            char c = text.charAt(plain);
-            if (c < 0x20 || c > ASCII_MAX || c == '"' || c == '\\') {
-                break;
-            }
-            to[from + plain] = (byte) c;
-        }
-        size += plain;
-        if (plain < text.length()) {
-            put(escaped(text.substring(plain)));
-        }
+        put(plain ? bytes : escaped(text).getBytes(StandardCharsets.UTF_8));
         put('"');
     }
 

@@ -23,7 +23,7 @@ public final class Overlay implements State {
     private final Map<ItemTree.Place, ItemTree.Node> items = new HashMap<>();
     private final Map<Nonce, Long> nonces = new HashMap<>();
     private final Map<String, ItemChanges> pending = new HashMap<>();
-    private final Map<String, CanonicalJson> pasts = new HashMap<>();
+    private final Map<String, byte[]> pasts = new HashMap<>();
     private Map<StateTree.Place, StateTree.Node> nodes = Map.of();
 
     public Overlay(State below) {
@@ -65,12 +65,13 @@ public final class Overlay implements State {
 
     @Override
     public Optional<CanonicalJson> past(String batchId) {
-        CanonicalJson own = pasts.get(batchId);
-        return own != null ? Optional.of(own) : below.past(batchId);
+        byte[] own = pasts.get(batchId);
+        return own != null ? Optional.of(CanonicalJson.parse(own)) : below.past(batchId);
     }
 
+    /** Few are ever read. Written at once, their thousands of objects are still in the processor's cache, and the collector never copies them. */
     void keep(String batchId, CanonicalJson past) {
-        pasts.put(batchId, past);
+        pasts.put(batchId, past.canonical());
     }
 
     void put(String key, CanonicalJson value) {
@@ -150,8 +151,8 @@ public final class Overlay implements State {
         return Collections.unmodifiableMap(nonces);
     }
 
-    /** Prior values by batch id, for corrections. */
-    public Map<String, CanonicalJson> pasts() {
+    /** Prior values as canonical bytes by batch id, for corrections. */
+    public Map<String, byte[]> pasts() {
         return Collections.unmodifiableMap(pasts);
     }
 }

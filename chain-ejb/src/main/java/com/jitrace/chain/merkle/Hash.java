@@ -1,5 +1,6 @@
 package com.jitrace.chain.merkle;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ public final class Hash implements Comparable<Hash> {
     /** 32 zero bytes: the hash of an empty subtree in both state trees. */
     public static final Hash ZERO = new Hash(new byte[BYTES]);
 
+    private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
     private static final ThreadLocal<MessageDigest> SHA256 = ThreadLocal.withInitial(Hash::sha256);
 
     private final byte[] bytes;
@@ -46,14 +48,17 @@ public final class Hash implements Comparable<Hash> {
         return new Hash(HexFormat.of().parseHex(text));
     }
 
-    /** Whether these are 64 lower-case hex digits. */
+    /** Whether these are 64 lower-case hex digits. The loop has no branch: the processor cannot guess whether a digit or a letter comes next. */
     public static boolean isHex(String text) {
-        boolean hex = text.length() == 2 * BYTES;
-        for (int at = 0; hex && at < text.length(); at++) {
-            char c = text.charAt(at);
-            hex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+        if (text.length() != 2 * BYTES) {
+            return false;
         }
-        return hex;
+        int outside = 0;
+        for (int at = 0; at < 2 * BYTES; at++) {
+            char c = text.charAt(at);
+            outside |= ((c - '0') | ('9' - c)) & ((c - 'a') | ('f' - c));
+        }
+        return outside >= 0;
     }
 
     /** SHA-256 of the concatenated parts. */
@@ -108,7 +113,12 @@ public final class Hash implements Comparable<Hash> {
     }
 
     public String hex() {
-        return HexFormat.of().formatHex(bytes);
+        byte[] digits = new byte[2 * BYTES];
+        for (int at = 0; at < BYTES; at++) {
+            digits[2 * at] = DIGITS[(bytes[at] >> 4) & 15];
+            digits[2 * at + 1] = DIGITS[bytes[at] & 15];
+        }
+        return new String(digits, StandardCharsets.ISO_8859_1);
     }
 
     public boolean isZero() {

@@ -48,7 +48,7 @@ public final class MemoryState implements StateStore {
             nodes.putAll(changes.nodes());
             items.putAll(changes.items());
             nonces.putAll(changes.nonces());
-            pasts.putAll(changes.pasts());
+            changes.pasts().forEach((batchId, past) -> pasts.put(batchId, CanonicalJson.parse(past)));
             pastsByAge.addAll(changes.pasts().keySet());
         }
 

@@ -325,7 +325,7 @@ public final class RocksState implements StateStore {
 
     private void putPasts(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
         for (var past : changes.pasts().entrySet()) {
-            batch.put(Keys.past(past.getKey()), past.getValue().canonical());
+            batch.put(Keys.past(past.getKey()), past.getValue());
         }
         if (!changes.pasts().isEmpty()) {
             batch.put(Keys.pastsOf(time), Keys.batchIds(changes.pasts().keySet()));
