@@ -104,6 +104,9 @@ class ArchiveIT {
         });
         assertThat(text(output)).contains("ready after").contains("demo data no");
         assertThat(health()).isEqualTo(200);
+        assertThat(text(home.resolve("log/micro.log")).replaceFirst("(?s)started in: \\d+ms - bound to \\[/127.*", ""))
+                .as("the log before the port opens")
+                .contains("Loading application [jitrace]");
         assertThat(jitrace("status").said()).startsWith("ready at http://127.0.0.1:" + port);
         assertThat(Files.readString(home.resolve("chain/genesis.json"))).contains("trace.example.com");
         if (ROOT) {

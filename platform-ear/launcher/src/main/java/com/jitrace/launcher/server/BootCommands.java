@@ -3,11 +3,11 @@ package com.jitrace.launcher.server;
 import java.util.List;
 
 /**
- * The configuration commands that Payara Micro runs before it boots. They refer to the pool's login by environment variables, so that neither this
+ * The configuration commands that Payara Micro runs at its start. They refer to the pool's login by environment variables, so that neither this
  * file nor the command line contains a secret. The data source is not an XA one: a transaction uses one database, and the server refuses a second
  * connection pool in it.
  */
-final class PreBootCommands {
+final class BootCommands {
     private static final String LISTENER =
             "configs.config.server-config.network-config.network-listeners.network-listener.http-listener.";
     private static final String HTTP =
@@ -17,11 +17,18 @@ final class PreBootCommands {
             + "application/linkset+json,application/xhtml+xml,application/manifest+json,application/wasm,"
             + "image/svg+xml";
 
-    private PreBootCommands() {}
+    private BootCommands() {}
 
-    static List<String> lines(String bind) {
+    /** The port opens last. Before that the server would answer 404 to everything, and a proxy would pass that on instead of asking another node. */
+    static List<String> afterDeployment() {
+        return List.of("set " + LISTENER + "enabled=true");
+    }
+
+    static List<String> beforeBoot(String bind, int port) {
         return List.of(
+                "set " + LISTENER + "enabled=false",
                 "set " + LISTENER + "address=" + bind,
+                "set " + LISTENER + "port=" + port,
                 "set " + HTTP + "compression=on",
                 "set " + HTTP + "compressable-mime-type=" + COMPRESSED,
                 "set " + HTTP + "compression-min-size-bytes=1024",

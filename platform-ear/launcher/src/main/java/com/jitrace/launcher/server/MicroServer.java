@@ -128,9 +128,10 @@ public final class MicroServer implements AutoCloseable {
             Order order, WorkCopy copy, UnpackedServer unpacked, List<Path> classPath, ClassArchive archive) {
         Path tmp = order.folder().tmp();
         try {
-            Path commands = Files.write(
+            Path before = Files.write(
                     tmp.resolve("preboot.txt"),
-                    PreBootCommands.lines(order.web().bind()));
+                    BootCommands.beforeBoot(order.web().bind(), order.web().port()));
+            Path after = Files.write(tmp.resolve("postdeploy.txt"), BootCommands.afterDeployment());
             Path logging = tmp.resolve("logging.properties");
             Files.writeString(logging, logging(order.web().monitors().jsonLog()));
             Path instance = tmp.resolve("micro");
@@ -164,11 +165,11 @@ public final class MicroServer implements AutoCloseable {
                     "--rootdir",
                     instance.toString(),
                     "--prebootcommandfile",
-                    commands.toString(),
+                    before.toString(),
+                    "--postdeploycommandfile",
+                    after.toString(),
                     "--logproperties",
                     logging.toString(),
-                    "--port",
-                    Integer.toString(order.web().port()),
                     "--deploy",
                     copy.folder().toString(),
                     "--contextroot",

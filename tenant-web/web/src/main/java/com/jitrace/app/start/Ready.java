@@ -2,17 +2,19 @@ package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.key.CheckingKeys;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.projection.ChainOfDatabases;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Head;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Optional;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Reports whether requests can be served: the database answers, the organisations' keys open, and the node has not halted. A negative answer names
+ * Reports whether requests can be served: the database answers, the organisations' keys open, and the node has blocks and has not halted. A negative answer names
  * the cause.
  */
 @Readiness
@@ -21,13 +23,20 @@ public class Ready implements HealthCheck {
     private final Organisations organisations;
     private final CheckingKeys keys;
     private final ChainGateway chain;
+    private final ChainOfDatabases databases;
     private final Started started;
 
     @Inject
-    Ready(Organisations organisations, CheckingKeys keys, ChainGateway chain, Started started) {
+    Ready(
+            Organisations organisations,
+            CheckingKeys keys,
+            ChainGateway chain,
+            ChainOfDatabases databases,
+            Started started) {
         this.organisations = organisations;
         this.keys = keys;
         this.chain = chain;
+        this.databases = databases;
         this.started = started;
     }
 
@@ -42,12 +51,15 @@ public class Ready implements HealthCheck {
         Head head = chain.head();
         String database = database();
         String opened = database.equals("ok") ? keys() : "not known";
+        Optional<String> lack = database.equals("ok") ? databases.lack(head) : Optional.empty();
         HealthCheckResponseBuilder answer = HealthCheckResponse.named("jitrace")
                 .withData("database", database)
                 .withData("keys", opened)
                 .withData("chain", head.haltReason().orElse("ok"))
                 .withData("height", head.height());
-        return answer.status(opened.equals("ok") && head.haltReason().isEmpty()).build();
+        lack.ifPresent(why -> answer.withData("blocks", why));
+        return answer.status(opened.equals("ok") && head.haltReason().isEmpty() && lack.isEmpty())
+                .build();
     }
 
     private String keys() {
