@@ -92,7 +92,7 @@
                 <phase>verify</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-Xmx1g -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -cp %classpath com.jitrace.chain.bench.Benchmark ${project.build.directory}/bench ${bench}</commandlineArgs>
                 </configuration>
