@@ -6,6 +6,7 @@ import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.gateway.Receipt;
 import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.ledger.Ledger;
+import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.node.propose.Outcomes;
 import com.jitrace.chain.node.propose.Pool;
 import com.jitrace.chain.signing.OpenedBatch;
@@ -19,7 +20,7 @@ final class BatchIntake {
     private static final long CLOCK_TOLERANCE_MILLIS = 2_000;
 
     private final String chainId;
-    private final boolean alone;
+    private final Peers peers;
     private final Identity identity;
     private final StateStore store;
     private final InstantSource clock;
@@ -28,7 +29,7 @@ final class BatchIntake {
     private final Outcomes outcomes;
 
     BatchIntake(Node.Parts parts, Ledger ledger, Pool pool, Outcomes outcomes) {
-        this.alone = parts.peers().names().isEmpty();
+        this.peers = parts.peers();
         this.chainId = parts.genesis().chainId();
         this.identity = parts.identity();
         this.store = parts.state();
@@ -123,6 +124,8 @@ final class BatchIntake {
                     ? Optional.empty()
                     : Optional.of(new Refusal(Reason.SIGNATURE, -1, "the signature does not verify"));
         }
-        return quiet && alone ? Optional.of(((Ledger.KeyRefused) answer).refusal()) : Optional.empty();
+        return quiet && peers.names().isEmpty()
+                ? Optional.of(((Ledger.KeyRefused) answer).refusal())
+                : Optional.empty();
     }
 }

@@ -65,7 +65,7 @@ final class Chain implements AutoCloseable {
     private final Identity identity;
     private final Blocks blocks;
     private final InstantSource clock;
-    private final boolean alone;
+    private volatile boolean alone;
     private final Watcher watcher;
     private final Votes votes = new Votes();
     private volatile Optional<Pending> pending = Optional.empty();
@@ -155,10 +155,11 @@ final class Chain implements AutoCloseable {
 
     /**
      * Allows this node to vote. It now has all blocks that were certified at its start; if its disk were an older image, it would have found its
-     * own signature in them.
+     * own signature in them. A node that started without peers gets here with its first one.
      */
     synchronized void orient() {
         oriented = true;
+        alone = false;
         notifyAll();
     }
 
@@ -360,7 +361,7 @@ final class Chain implements AutoCloseable {
         return certified.epoch();
     }
 
-    /** Whether this node has no peers. */
+    /** Whether this node has had no peers since its start. */
     boolean alone() {
         return alone;
     }

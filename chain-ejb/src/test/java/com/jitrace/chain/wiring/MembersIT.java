@@ -82,7 +82,7 @@ class MembersIT {
 
     @Test
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
-    void theSuccessorOfTheOnlyValidatorStartsAloneWhenItHasForgottenTheFirst() throws Exception {
+    void theSuccessorOfTheOnlyValidatorStartsAloneAndGetsASuccessorWhileItRuns() throws Exception {
         try (Four four = new Four(folder, 1, 100)) {
             Electorate operators = new Electorate(four);
             Four.Member first = four.members.getFirst();
@@ -99,6 +99,13 @@ class MembersIT {
             second.kill();
             NewMember.forget(second.home, former);
             second.start();
+            four.nextFinal();
+            Four.Member third = four.join(folder.resolve("v3"));
+            third.start();
+            Four.await("the third is up", () -> third.up);
+            operators.add(second, third.joined.orElseThrow().vkey());
+            four.nextFinal();
+            operators.remove(third, second.joined.orElseThrow().vkey().name());
             four.nextFinal();
             four.endLevel();
             four.stopAndCheck();

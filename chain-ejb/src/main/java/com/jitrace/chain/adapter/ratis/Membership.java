@@ -63,6 +63,11 @@ final class Membership {
         addresses = new TreeMap<>(now);
     }
 
+    /** Whether no other node is known at present. */
+    synchronized boolean alone() {
+        return addresses.size() == 1;
+    }
+
     /** The Raft peers with these names; names without a known address are left out. */
     synchronized List<RaftPeer> peers(Collection<String> names, RaftPeerRole role) {
         return new TreeSet<>(names)

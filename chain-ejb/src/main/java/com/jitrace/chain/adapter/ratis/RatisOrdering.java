@@ -262,7 +262,7 @@ public final class RatisOrdering implements Ordering {
     @Override
     public void members(Set<String> names, List<String> heard) {
         // A leader that is no validator any more hands over; the next leader changes the group.
-        if (settings.alone() || !names.contains(settings.peer())) {
+        if (membership.alone() || !names.contains(settings.peer())) {
             return;
         }
         try {
@@ -294,7 +294,7 @@ public final class RatisOrdering implements Ordering {
      */
     @Override
     public void handOver(List<String> heard) {
-        if (settings.alone() || !handingOver.isDone()) {
+        if (membership.alone() || !handingOver.isDone()) {
             return;
         }
         try {
