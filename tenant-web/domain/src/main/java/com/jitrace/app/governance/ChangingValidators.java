@@ -47,12 +47,24 @@ public class ChangingValidators {
         if (network.validators().stream().anyMatch(known -> known.name().equals(name))) {
             return new Proposals.NotTaken("network.known-name");
         }
-        boolean follows = network.followers().stream()
-                .anyMatch(node -> node.name().equals(name) && node.height() >= network.height() - BLOCKS_BEHIND_MAX);
-        if (!follows) {
+        if (!follows(network, name)) {
             return new Proposals.NotTaken("network.not-following");
         }
         return propose(network, "+ " + name, Optional.of(key.get().text()), Optional.empty(), heard(network) + 1);
+    }
+
+    /** Whether the node of this name has caught up. Behind a balancer the operator may be on that node itself. */
+    static boolean follows(NetworkState network, String name) {
+        if (name.equals(network.self())) {
+            return network.validators().stream()
+                    .filter(NetworkState.Validator::heard)
+                    .flatMap(validator -> validator.height().stream())
+                    .max(Long::compare)
+                    .filter(newest -> network.height() >= newest - BLOCKS_BEHIND_MAX)
+                    .isPresent();
+        }
+        return network.followers().stream()
+                .anyMatch(node -> node.name().equals(name) && node.height() >= network.height() - BLOCKS_BEHIND_MAX);
     }
 
     public Proposals.Outcome remove(String name) {
