@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates the folder of a further node of a network, and further vote keys for a node. Neither makes the node a validator: the operators do that
@@ -51,7 +53,11 @@ public final class NewMember {
         }
         String name = name(number, genesis);
         SecretKey vote = SeedFile.readOrCreate(VoteKeys.first(folder));
-        List<Integer> ports = NewNetwork.freePorts(2);
+        List<Integer> ports = NewNetwork.freePorts(
+                2,
+                known.nodes().stream()
+                        .flatMap(node -> Stream.of(node.order(), node.peer()))
+                        .collect(Collectors.toSet()));
         Network.Place place = new Network.Place(
                 name,
                 LOOPBACK,

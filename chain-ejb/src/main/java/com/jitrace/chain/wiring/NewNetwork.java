@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Creates the folders of a new network of validators on one machine, for demonstrations and tests. In a real network each owner creates the keys of
@@ -72,16 +73,25 @@ public final class NewNetwork {
         }
     }
 
+    static List<Integer> freePorts(int count) throws IOException {
+        return freePorts(count, Set.of());
+    }
+
     /**
      * Different free ports below the range from which the operating system takes the ports of outgoing connections. Otherwise such a connection
      * could occupy the port of a node while the node is stopped.
+     *
+     * @param given ports of other nodes, which look free while those are stopped
      */
-    static List<Integer> freePorts(int count) throws IOException {
+    static List<Integer> freePorts(int count, Set<Integer> given) throws IOException {
         Random chance = new Random();
         List<ServerSocket> open = new ArrayList<>();
         try {
             for (int tries = 0; open.size() < count; tries++) {
                 int port = PORTS_FROM + chance.nextInt(PORTS_TO - PORTS_FROM);
+                if (given.contains(port)) {
+                    continue;
+                }
                 try {
                     open.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
                 } catch (BindException e) {

@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,5 +98,11 @@ class NewNetworkTest {
                 .isThrownBy(() -> Network.read(folder.resolve("b/chain")))
                 .withMessageContaining("network.json")
                 .withMessageContaining("v2 is none of the nodes");
+    }
+
+    @Test
+    void portsOfStoppedNodesAreNotGivenAgain() throws IOException {
+        Set<Integer> given = IntStream.range(0, 31_000).boxed().collect(Collectors.toSet());
+        assertThat(NewNetwork.freePorts(4, given)).hasSize(4).noneMatch(given::contains);
     }
 }
