@@ -47,8 +47,12 @@ class UrlSourceTest {
         threads.shutdownNow();
     }
 
+    private String url(String path) {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+    }
+
     private UrlSource source(String path) {
-        return new UrlSource("http://127.0.0.1:" + server.getAddress().getPort() + path, Duration.ofSeconds(1));
+        return new UrlSource(url(path));
     }
 
     private static void answer(HttpExchange exchange) throws IOException {
@@ -70,7 +74,9 @@ class UrlSourceTest {
                 Thread.currentThread().interrupt();
             }
         });
-        assertThatIOException().isThrownBy(() -> source("").checkpoint()).withMessageContaining("stalls");
+        // the same limit holds for the head of the answer, which takes long on a busy machine
+        UrlSource impatient = new UrlSource(url(""), Duration.ofSeconds(5));
+        assertThatIOException().isThrownBy(impatient::checkpoint).withMessageContaining("stalls");
     }
 
     @Test

@@ -103,8 +103,9 @@ class VerifyAgainIT {
     void aChainThatPartsFromTheVerifiedOneIsForkEvidence() throws Exception {
         Path other = folder.resolve("other");
         SmallChain.copy(home, other);
-        grow(home, false, "second ", 10);
-        grow(other, false, "another ", 10);
+        // one batch each: several may fall into fewer blocks in the other copy, which is then merely too short
+        grow(home, false, "second ", 1);
+        grow(other, false, "another ", 1);
         assertThat(verify(home)).as(said).isEqualTo(VerifyCommand.SOUND);
         assertThat(verify(other)).as(said).isEqualTo(VerifyCommand.FORK);
         assertThat(said).contains("signed both");

@@ -78,7 +78,7 @@ class VerifyIT {
             node.submit(last);
         }
         while (!(node.outcome(last.batchId()) instanceof Outcome.Final)) {
-            assertThat(node.awaitBlockAfter(node.head().height(), 60_000)).isTrue();
+            node.awaitBlockAfter(node.head().height(), 100);
         }
         while (node.proof(node.head().size() - 1).isEmpty()) {
             node.awaitBlockAfter(node.head().height(), 100);

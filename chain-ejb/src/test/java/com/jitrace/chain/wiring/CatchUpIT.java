@@ -54,13 +54,13 @@ class CatchUpIT {
             back.awaitHeight(height);
             long millis = System.currentTimeMillis() - begun;
             operators.follows(back);
-            long[] lags = four.lags(begun, begun + millis);
             Vkey vkey = back.joined.orElseThrow().vkey();
             operators.add(clerk, vkey);
             operators.votes(vkey, back);
             long voting = System.currentTimeMillis() - begun;
 
             four.endLevel();
+            long[] lags = four.lags(begun, begun + millis);
             long[] read = four.stopAndCheck();
             operators.assertBitIdentical();
             Electorate.assertSound(List.of(clerk, back));

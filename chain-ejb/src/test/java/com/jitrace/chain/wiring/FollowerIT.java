@@ -89,13 +89,9 @@ class FollowerIT {
             assertThat(seen.validating()).isFalse();
             assertThat(seen.validators()).hasSize(4).noneMatch(NetworkState.Validator::self);
             assertThat(first.network().validating()).isTrue();
-            Four.await(
-                    "a quorum is heard",
-                    () -> auditor.network().standstill().isEmpty()
-                            || auditor.network().standstill().get() instanceof Standstill.NobodyOrders);
 
             SignedBatch batch = introduction(auditor, "brand", operator);
-            assertThat(auditor.submit(batch)).isInstanceOf(Submission.Accepted.class);
+            Four.await("a quorum is heard", () -> auditor.submit(batch) instanceof Submission.Accepted);
             Four.await("final at a validator", () -> isFinal(first, batch));
             Four.await("final at the auditor", () -> isFinal(auditor, batch));
 

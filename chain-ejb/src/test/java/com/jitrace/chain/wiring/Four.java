@@ -56,6 +56,7 @@ final class Four implements AutoCloseable {
     final class Member {
         final Path home;
         private Optional<Process> process = Optional.empty();
+        private Optional<Thread> reading = Optional.empty();
         private volatile long changedAt;
         private volatile Optional<Head> head = Optional.empty();
         volatile long busyAt;
@@ -100,6 +101,7 @@ final class Four implements AutoCloseable {
             Thread reader = new Thread(() -> read(started), "reader");
             reader.setDaemon(true);
             reader.start();
+            reading = Optional.of(reader);
         }
 
         private void read(Process from) {
@@ -161,6 +163,8 @@ final class Four implements AutoCloseable {
             killed = true;
             process().destroyForcibly();
             process().waitFor();
+            // after the next start it would take the closed pipe for a failure
+            reading.orElseThrow().join();
         }
 
         /** Sends the signal STOP or CONT. */
@@ -253,6 +257,14 @@ final class Four implements AutoCloseable {
         this.everyMillis = everyMillis;
         this.signers = height -> genesis.validatorSet();
         homes.forEach(home -> members.add(new Member(home)));
+        List<Network.Place> places = new ArrayList<>();
+        for (Network.Place place : Network.read(homes.get(0).resolve("chain")).nodes()) {
+            places.add(new Network.Place(place.name(), OwnPorts.next(), OwnPorts.next()));
+        }
+        for (Path home : homes) {
+            Path chain = home.resolve("chain");
+            new Network(Network.read(chain).self(), places).write(chain);
+        }
     }
 
     /** Adds a node and tells its address to all others. */

@@ -46,8 +46,6 @@ class SettlementIT {
 
     private static final long BATCH_MILLIS = 3_000;
 
-    private static final int PORT = 24_011;
-
     @TempDir
     Path folder;
 
@@ -261,7 +259,7 @@ class SettlementIT {
     private void served(Four four, EpochDocument document) throws Exception {
         Path words = folder.resolve("served");
         try (ChainNode opened = ChainNode.open(new Settings(four.members.get(2).home, "four.test/jitrace", false));
-                LoneServer server = new LoneServer(new ReadInterface(opened.node()), PORT)) {
+                LoneServer server = new LoneServer(new ReadInterface(opened.node()), 0)) {
             assertThat(opened.node().head().haltReason()).isEmpty();
             ValidatorSet set = opened.node().epochs().newest().orElseThrow().set();
             assertThat(set).isEqualTo(document.set());

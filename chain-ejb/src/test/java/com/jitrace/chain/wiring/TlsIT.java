@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.jitrace.chain.tls.MutualTls;
 import com.jitrace.chain.tls.NodeCertificate;
+import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,8 +54,9 @@ class TlsIT {
         }
     }
 
+    /** In one write: the node may hang up after the first bytes, and a later write would fail. */
     private static void greet(Socket socket, String chainId, String name) throws IOException {
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         out.writeUTF("jitrace/v1/peer");
         out.writeUTF(chainId);
         out.writeUTF(name);

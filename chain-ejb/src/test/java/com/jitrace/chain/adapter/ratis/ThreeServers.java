@@ -126,10 +126,16 @@ final class ThreeServers implements AutoCloseable {
         throw new AssertionError("nobody leads after " + WAIT_SECONDS_MAX + " s");
     }
 
+    /** Proposes again after a refusal, as a node does: on a busy machine the leader may change at any time. */
     void order(String body) throws InterruptedException, ExecutionException, TimeoutException {
-        boolean ordered =
-                leader().propose(body.getBytes(StandardCharsets.US_ASCII)).get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-        assertThat(ordered).as(body + " was ordered").isTrue();
+        byte[] bytes = body.getBytes(StandardCharsets.US_ASCII);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX);
+        while (!leader().propose(bytes).get(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
+            assertThat(System.nanoTime())
+                    .as(body.strip() + " is ordered within " + WAIT_SECONDS_MAX + " s")
+                    .isLessThan(end);
+            TimeUnit.MILLISECONDS.sleep(ASK_AGAIN_MILLIS);
+        }
     }
 
     /** The entries up to this one, inclusive. */

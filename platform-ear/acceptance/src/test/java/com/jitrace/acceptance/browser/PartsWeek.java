@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -166,6 +167,8 @@ final class PartsWeek {
 
     /** An order may be due on the day that has ended in UTC, because that is still today further west. It is late at once. */
     private void overdue() {
+        // an order for yesterday that arrives after midnight is refused
+        Deadline.await(Duration.ofMinutes(2), () -> !isLastMinuteOfTheDay());
         admin.open("suppliers")
                 .chooseLabel("order-supply", SEAL + " · " + SUPPLIER)
                 .fill("order-number", "PO-40")
@@ -411,6 +414,10 @@ final class PartsWeek {
                     .contains("thickness 25.00 mm", "Typing error", "Recalled instead");
             assertThat(trace.getByTestId("made-by")).hasText(Pattern.compile("Seal drawing[0-9a-f]{64}"));
         }
+    }
+
+    private static boolean isLastMinuteOfTheDay() {
+        return LocalTime.now(ZoneOffset.UTC).isAfter(LocalTime.of(23, 59));
     }
 
     private static String inDays(int days) {

@@ -1,0 +1,55 @@
+package com.jitrace.chain.wiring;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+
+/**
+ * Ports that no test in another JVM takes while a node starts or is stopped. They lie above those that {@link NewNetwork} chooses, and below those
+ * of outgoing connections.
+ */
+final class OwnPorts {
+    private static final int PORTS_FROM = 32_000;
+    private static final int PORTS_TO = 32_768;
+    private static final int SHARE_PORTS = 48;
+
+    /** The first port of this JVM's share. It stays bound, which tells other JVMs that the share is taken. */
+    private static final ServerSocket CLAIM = claim();
+
+    private static int given;
+
+    private OwnPorts() {}
+
+    static synchronized int next() throws IOException {
+        for (int tries = 1; tries < SHARE_PORTS; tries++) {
+            int port = CLAIM.getLocalPort() + 1 + given % (SHARE_PORTS - 1);
+            given++;
+            Optional<ServerSocket> free = bound(port);
+            if (free.isPresent()) {
+                free.get().close();
+                return port;
+            }
+        }
+        throw new BindException("no port is free in the share from " + CLAIM.getLocalPort());
+    }
+
+    private static ServerSocket claim() {
+        for (int port = PORTS_FROM; port < PORTS_TO; port += SHARE_PORTS) {
+            Optional<ServerSocket> free = bound(port);
+            if (free.isPresent()) {
+                return free.get();
+            }
+        }
+        throw new IllegalStateException("each share of the ports from " + PORTS_FROM + " is taken");
+    }
+
+    private static Optional<ServerSocket> bound(int port) {
+        try {
+            return Optional.of(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+        } catch (IOException taken) {
+            return Optional.empty();
+        }
+    }
+}
