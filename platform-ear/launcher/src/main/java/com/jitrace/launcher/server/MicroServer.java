@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -83,7 +84,7 @@ public final class MicroServer implements AutoCloseable {
     /** The server ran, but the application could not be deployed. The process was stopped. */
     public record NotDeployed(String reason, String log) implements Start {}
 
-    public static Start start(Order order) {
+    public static Start start(Order order, Consumer<String> say) {
         DataFolder folder = order.folder();
         Path war = order.application().war();
         UnpackedServer unpacked = UnpackedServer.beside(war, Jars.payaraMicro(), folder);
@@ -105,8 +106,9 @@ public final class MicroServer implements AutoCloseable {
                 classPath.get(0),
                 process,
                 new Readiness(order.web().localUrl()));
+        Patience patience = new Patience(say);
         try {
-            Optional<String> failure = server.awaitDeployment(copy);
+            Optional<String> failure = server.awaitDeployment(copy, patience);
             if (failure.isPresent()) {
                 String log = process.logTail();
                 refused(log).ifPresent(sentence -> {
@@ -115,7 +117,7 @@ public final class MicroServer implements AutoCloseable {
                 server.close();
                 return new NotDeployed(failure.get(), log);
             }
-            server.awaitReadiness();
+            server.awaitReadiness(patience);
             server.maker = archive.makeInTheBackground();
             return new Ready(server);
         } catch (RuntimeException e) {
@@ -203,8 +205,11 @@ public final class MicroServer implements AutoCloseable {
     }
 
     /** Empty if the application is deployed; otherwise the reason why it is not. */
-    private Optional<String> awaitDeployment(WorkCopy copy) {
-        Deadline.await(BOOTS_WITHIN, () -> !process.alive() || bootFinished() || readiness.deployed(copy.proof()));
+    private Optional<String> awaitDeployment(WorkCopy copy, Patience patience) {
+        patience.await(
+                BOOTS_WITHIN,
+                process::logTail,
+                () -> !process.alive() || bootFinished() || readiness.deployed(copy.proof()));
         Deadline.await(
                 DEPLOYED_AFTER_BOOT_WITHIN,
                 () -> !process.alive() || nothingDeployed() || readiness.deployed(copy.proof()));
@@ -230,9 +235,10 @@ public final class MicroServer implements AutoCloseable {
         return NOTHING_DEPLOYED.matcher(process.logTail()).find();
     }
 
-    private void awaitReadiness() {
-        boolean ready = Deadline.await(
+    private void awaitReadiness(Patience patience) {
+        boolean ready = patience.await(
                 READY_WITHIN,
+                () -> health().orElse(""),
                 () -> !process.alive()
                         || readiness
                                 .health()
@@ -243,7 +249,7 @@ public final class MicroServer implements AutoCloseable {
             throw new CannotStart("Payara Micro ended while it became ready: " + firstTrouble(process.logTail())
                     + " (log: " + process.logFile() + ")");
         }
-        String said = readiness.health().map(Readiness.Answer::body).orElse("nothing");
+        String said = health().orElse("nothing");
         neverReady(said).ifPresent(why -> {
             throw new CannotStart("JiTrace cannot run: " + why + " (log: " + process.logFile() + ")");
         });

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.start.demo.DemoSeeding;
 import com.jitrace.app.supply.quality.TellingLoop;
 import com.jitrace.app.sync.outbox.SendingLoop;
+import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.app.sync.projection.ChainOfDatabases;
 import com.jitrace.app.sync.projection.ProjectionLoop;
 import com.jitrace.app.web.monitoring.Monitoring;
@@ -31,7 +32,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Starts the application: migrates the databases, then starts the threads for the outbox, the projection and the jobs, then creates the demo data.
+ * Starts the application: migrates the databases, lets the node catch up, then starts the threads for the outbox, the projection and the jobs, then
+ * creates the demo data.
  */
 @Singleton
 @Startup
@@ -54,6 +56,9 @@ public class ApplicationStart {
 
     @Inject
     private ChainOfDatabases chainOfDatabases;
+
+    @Inject
+    private CatchingUp catching;
 
     @Inject
     private Organisations organisations;
@@ -104,6 +109,7 @@ public class ApplicationStart {
         provisioning.provisionControl();
         chainOfDatabases.check();
         organisations.migrateAll();
+        catchUp();
         run("jitrace-projection", projection::watch);
         for (int i = 1; i <= ProjectionLoop.FOLLOWERS; i++) {
             run("jitrace-follower-" + i, projection::follow);
@@ -122,6 +128,15 @@ public class ApplicationStart {
             run("jitrace-operators", operators::write);
         }
         started.complete();
+    }
+
+    /** The server opens its port after this, so a proxy asks other nodes meanwhile. */
+    private void catchUp() {
+        try {
+            catching.await(LOG::info);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void openMonitoring(InetSocketAddress address) {

@@ -2,7 +2,7 @@ package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.key.CheckingKeys;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.sync.projection.ChainOfDatabases;
+import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Head;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,8 +14,8 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Reports whether requests can be served: the database answers, the organisations' keys open, and the node has blocks and has not halted. A negative answer names
- * the cause.
+ * Reports whether requests can be served: the database answers, the organisations' keys open, and the node has caught up and has not halted. A
+ * negative answer names the cause.
  */
 @Readiness
 @ApplicationScoped
@@ -23,20 +23,15 @@ public class Ready implements HealthCheck {
     private final Organisations organisations;
     private final CheckingKeys keys;
     private final ChainGateway chain;
-    private final ChainOfDatabases databases;
+    private final CatchingUp catching;
     private final Started started;
 
     @Inject
-    Ready(
-            Organisations organisations,
-            CheckingKeys keys,
-            ChainGateway chain,
-            ChainOfDatabases databases,
-            Started started) {
+    Ready(Organisations organisations, CheckingKeys keys, ChainGateway chain, CatchingUp catching, Started started) {
         this.organisations = organisations;
         this.keys = keys;
         this.chain = chain;
-        this.databases = databases;
+        this.catching = catching;
         this.started = started;
     }
 
@@ -48,10 +43,10 @@ public class Ready implements HealthCheck {
                     .down()
                     .build();
         }
-        Head head = chain.head();
         String database = database();
         String opened = database.equals("ok") ? keys() : "not known";
-        Optional<String> lack = database.equals("ok") ? databases.lack(head) : Optional.empty();
+        Optional<String> lack = database.equals("ok") ? lack() : Optional.empty();
+        Head head = chain.head();
         HealthCheckResponseBuilder answer = HealthCheckResponse.named("jitrace")
                 .withData("database", database)
                 .withData("keys", opened)
@@ -60,6 +55,15 @@ public class Ready implements HealthCheck {
         lack.ifPresent(why -> answer.withData("blocks", why));
         return answer.status(opened.equals("ok") && head.haltReason().isEmpty() && lack.isEmpty())
                 .build();
+    }
+
+    private Optional<String> lack() {
+        try {
+            return catching.lack();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of("not known");
+        }
     }
 
     private String keys() {

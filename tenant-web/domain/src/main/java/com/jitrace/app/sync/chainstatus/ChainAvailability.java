@@ -47,9 +47,9 @@ public class ChainAvailability {
         return last.found();
     }
 
-    /** Throws {@link ChainUnavailable} while new decisions are refused. */
+    /** Throws {@link ChainUnavailable} while new decisions are refused. It never refuses because of an old answer. */
     public void mustBeOpen() {
-        standstill().ifPresent(why -> {
+        standstill().flatMap(old -> chain.standstill()).ifPresent(why -> {
             throw new ChainUnavailable(why);
         });
     }

@@ -3,12 +3,10 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.StartRefused;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Head;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.util.Optional;
 
 /** Keeps the databases with the one chain whose records they hold. */
 @ApplicationScoped
@@ -46,18 +44,5 @@ public class ChainOfDatabases {
             cursor.belongTo(here);
             return true;
         });
-    }
-
-    /** Why a node with this head is of no use yet. One that is merely behind still answers, and says that its records are old. */
-    public Optional<String> lack(Head head) {
-        if (head.height() > 0) {
-            return Optional.empty();
-        }
-        long seen = databases.control(
-                session -> session.find(ControlCursor.class, ControlCursor.ONLY).height());
-        return seen == 0
-                ? Optional.empty()
-                : Optional.of("none yet, and the databases have seen " + seen
-                        + ": start a validator, and check that both know each other by chain.jar peer");
     }
 }

@@ -60,7 +60,6 @@ class ChainAvailabilityTest {
                         ChainUnavailable.class, still -> assertThat(still.why()).isEqualTo(TWO_OF_FOUR))
                 .hasMessage("2 of 4 validators can be reached, 3 are needed");
         standstill = Optional.empty();
-        now += ChainAvailability.LOOK_MILLIS;
         entrance.mustBeOpen();
     }
 

@@ -7,8 +7,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.StartRefused;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.gateway.Head;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,16 +54,6 @@ class ChainOfDatabasesTest {
                 .isThrownBy(databases::check)
                 .withMessageContaining("belong to the chain aaaa");
         assertThat(known()).startsWith("aaaa");
-    }
-
-    @Test
-    void aNodeThatNeverGotABlockIsOfNoUseOnceOthersHave() {
-        Head empty = new Head(0, 0, 0, Optional.empty());
-        cursor("height = 0");
-        assertThat(databases.lack(empty)).isEmpty();
-        cursor("height = 17");
-        assertThat(databases.lack(empty).orElseThrow()).contains("have seen 17", "chain.jar peer");
-        assertThat(databases.lack(new Head(1, 1, 1, Optional.empty()))).isEmpty();
     }
 
     @Test
