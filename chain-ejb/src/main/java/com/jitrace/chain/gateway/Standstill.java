@@ -15,7 +15,8 @@ public sealed interface Standstill {
     record TooFewHeard(int heard, int validators, int quorum) implements Standstill {
         @Override
         public String sentence() {
-            return heard + " of " + validators + " validators can be reached, " + quorum + " are needed";
+            return heard + " of " + validators + " validators can be reached, " + quorum
+                    + (quorum == 1 ? " is" : " are") + " needed";
         }
     }
 

@@ -42,7 +42,7 @@ public record ChainFolder(Path path) {
             throw new IOException("this process has opened the chain in " + file + " already", e);
         }
         channel.close();
-        throw new IOException("another process has opened the chain: " + file + " is locked");
+        throw new IOException("another process has opened the chain: " + file + " is locked; stop that node first");
     }
 
     SecretKey voteKey() throws IOException {

@@ -299,6 +299,7 @@ class BesideIT {
                 JoinedNode fifth = JoinedNode.join(beside.homeOf(5), homes)) {
             ValidatorProcesses.await("the new node follows", () -> follows(fifth.name()));
             operator.open("network").shown("console-network-newcomer");
+            assertThat(operator.page().getByTestId("followers").textContent()).contains(fifth.name());
             operator.fill("validator-key", fifth.key()).click("add-validator").isTold("It is proposed.");
             second.open("proposals").click("approve");
             awaitValidators(5);
@@ -308,6 +309,11 @@ class BesideIT {
             operator.isTold("It is proposed.");
             second.open("proposals").click("approve");
             awaitValidators(4);
+            assertThat(second.open("proposals")
+                            .page()
+                            .getByTestId("proposal-what")
+                            .allInnerTexts())
+                    .startsWith("Remove a validator", "Add a validator");
             assertThat(operator.open("network").page().getByTestId("validator").allInnerTexts())
                     .doesNotContain(fifth.name());
         }

@@ -23,6 +23,8 @@ public class ChangingValidators {
     /** How many blocks a new validator may be behind. */
     private static final long BLOCKS_BEHIND_MAX = 2;
 
+    private static final String REMOVAL = "− ";
+
     private final ChainGateway chain;
     private final Admission admission;
     private final Proposals proposals;
@@ -75,15 +77,23 @@ public class ChangingValidators {
         if (leaving.isEmpty()) {
             return new Proposals.NotTaken("network.unknown-name");
         }
+        if (network.validators().size() == 1) {
+            return new Proposals.NotTaken("network.only-one");
+        }
         int left = heard(network) - (leaving.get().heard() ? 1 : 0);
-        return propose(network, "− " + name, Optional.empty(), Optional.of(name), left);
+        return propose(network, REMOVAL + name, Optional.empty(), Optional.of(name), left);
+    }
+
+    /** Whether this proposal takes a validator out. */
+    public static boolean removes(Proposals.View proposal) {
+        return proposal.kind() == Proposal.Kind.VALIDATOR && proposal.about().startsWith(REMOVAL);
     }
 
     /** @param heard the validators that will be heard after the change, as far as this node knows */
     private Proposals.Outcome propose(
             NetworkState network, String about, Optional<String> add, Optional<String> remove, int heard) {
         int size = network.validators().size() + (add.isPresent() ? 1 : -1);
-        if (size == 0 || heard < quorum(size)) {
+        if (heard < quorum(size)) {
             return new Proposals.NotTaken("network.too-few");
         }
         if (proposals.all().stream().anyMatch(ChangingValidators::isOpenChange)) {

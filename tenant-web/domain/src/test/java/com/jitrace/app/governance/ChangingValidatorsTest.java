@@ -3,13 +3,11 @@ package com.jitrace.app.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.testing.FollowerView;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.signing.SecretKey;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ChangingValidatorsTest {
@@ -24,42 +22,19 @@ class ChangingValidatorsTest {
         assertThat(add(key.replace("v2+", "v1+"))).as("the hash is that of v2").isEqualTo("network.no-key");
         assertThat(add(key)).as("no node follows").isEqualTo("network.not-following");
         assertThat(remove("v9")).isEqualTo("network.unknown-name");
-        assertThat(remove("v1")).as("the last one").isEqualTo("network.too-few");
+        assertThat(remove("v1")).as("the last one").isEqualTo("network.only-one");
     }
 
     @Test
     void theNewNodeItselfCanProposeOnceItHasCaughtUp() {
-        assertThat(ChangingValidators.follows(seenByV2(500, true), "v2")).isTrue();
-        assertThat(ChangingValidators.follows(seenByV2(3, true), "v2")).isFalse();
-        assertThat(ChangingValidators.follows(seenByV2(500, false), "v2")).isFalse();
-        assertThat(ChangingValidators.follows(seenByV2(500, true), "v3")).isFalse();
-    }
-
-    /** The validator v1 stands at height 500. */
-    private static NetworkState seenByV2(long height, boolean heard) {
-        NetworkState.Validator first =
-                new NetworkState.Validator("v1", "", false, heard, Optional.of(1L), Optional.of(500L));
-        return new NetworkState(
-                "",
-                0,
-                height,
-                height,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                "v2",
-                false,
-                0,
-                1,
-                List.of(first),
-                0,
-                List.of(),
-                Optional.empty(),
-                new NetworkState.Waiting(0, 0, 1),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
+        assertThat(ChangingValidators.follows(FollowerView.of(500, 500, true), "v2"))
+                .isTrue();
+        assertThat(ChangingValidators.follows(FollowerView.of(3, 500, true), "v2"))
+                .isFalse();
+        assertThat(ChangingValidators.follows(FollowerView.of(500, 500, false), "v2"))
+                .isFalse();
+        assertThat(ChangingValidators.follows(FollowerView.of(500, 500, true), "v3"))
+                .isFalse();
     }
 
     private String add(String key) {

@@ -1,10 +1,9 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.testing.FollowerView;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Head;
-import com.jitrace.chain.gateway.NetworkState;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Optional;
 
 /** A follower that gets blocks only while somebody waits for them. A real one catches up faster than a test can look. */
@@ -26,7 +25,7 @@ final class SlowNode {
                 (proxy, called, arguments) -> switch (called.getName()) {
                     case "head" -> new Head(height, height, 0, Optional.empty());
                     case "standstill" -> Optional.empty();
-                    case "network" -> network();
+                    case "network" -> FollowerView.of(height, others, hears);
                     case "awaitBlockAfter" -> fetch() > (long) arguments[0];
                     default -> throw new UnsupportedOperationException(called.getName());
                 });
@@ -35,31 +34,5 @@ final class SlowNode {
     private long fetch() {
         height = Math.min(others, height + blocksALook);
         return height;
-    }
-
-    private NetworkState network() {
-        NetworkState.Validator validator =
-                new NetworkState.Validator("v1", "", false, hears, Optional.empty(), Optional.of(others));
-        return new NetworkState(
-                "",
-                0,
-                height,
-                height,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                "v2",
-                false,
-                0,
-                1,
-                List.of(validator),
-                0,
-                List.of(),
-                Optional.empty(),
-                new NetworkState.Waiting(0, 0, 0),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
     }
 }

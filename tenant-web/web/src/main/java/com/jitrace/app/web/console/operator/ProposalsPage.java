@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.operator;
 
+import com.jitrace.app.governance.ChangingValidators;
 import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
 import com.jitrace.app.web.console.layout.Shell;
@@ -34,6 +35,7 @@ public class ProposalsPage {
     public record Row(
             String id,
             String kind,
+            String what,
             String about,
             String state,
             String signed,
@@ -65,6 +67,7 @@ public class ProposalsPage {
         return new Row(
                 view.id(),
                 view.kind().name(),
+                shell.say(ChangingValidators.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
                 view.about(),
                 view.state().name(),
                 shell.say(
