@@ -4,9 +4,11 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.JobLoop;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.sync.outbox.OutboxSender;
+import com.jitrace.app.sync.projection.PresentSlices;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
@@ -19,6 +21,9 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -39,13 +44,15 @@ public final class TestApplication {
 
     private final TestDatabase database;
     private final WeldContainer beans;
+    private final Set<OrganisationId> shared = ConcurrentHashMap.newKeySet();
+    private final Set<OrganisationId> left = ConcurrentHashMap.newKeySet();
 
     private TestApplication() {
         Logger.getLogger("").setLevel(Level.WARNING);
         database = new TestDatabase(new TestTransactions());
         beans = new Weld()
                 .skipShutdownHook()
-                .addBeanClass(Provided.class)
+                .addBeanClasses(Provided.class, PresentSlices.class)
                 .addExtension(new Login(database.login()))
                 .addServices(Units.on(database))
                 .initialize();
@@ -60,6 +67,27 @@ public final class TestApplication {
             running = started;
         }
         return running;
+    }
+
+    static synchronized Optional<TestApplication> ifRunning() {
+        return Optional.ofNullable(running);
+    }
+
+    /** Keeps an organisation present after the test class that made it. */
+    void share(OrganisationId organisation) {
+        shared.add(organisation);
+    }
+
+    /** Otherwise each block would cost a transaction for each organisation of each earlier test. The operators stay. */
+    void leaveOrganisations() {
+        the(Organisations.class).all().stream()
+                .filter(one -> one.kind() != Organisation.Kind.OPERATOR && !shared.contains(one.id()))
+                .forEach(one -> left.add(one.id()));
+    }
+
+    /** Whether {@link #settle()} works for this organisation. */
+    public boolean isPresent(OrganisationId organisation) {
+        return !left.contains(organisation);
     }
 
     private void close() {
@@ -78,6 +106,10 @@ public final class TestApplication {
 
     /** Runs work like a request of a signed-in user. */
     public <T> T as(SignedIn who, Supplier<T> work) {
+        if (!isPresent(who.organisation())) {
+            throw new IllegalStateException(
+                    who.organisationName() + " belongs to a finished test class; make it shared()");
+        }
         RequestContextController requests = the(RequestContextController.class);
         Provided provided = the(Provided.class);
         provided.signIn(who);
@@ -92,12 +124,13 @@ public final class TestApplication {
         }
     }
 
-    /** Works until nothing is left to do: runs jobs, signs and certifies decisions, and projects them for every organisation. */
+    /** Works until nothing is left to do: runs jobs, signs and certifies decisions, and projects them for every present organisation. */
     public void settle() {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             boolean moving = work();
             for (Organisation organisation : the(Organisations.class).all()) {
-                moving |= the(OutboxSender.class).round(organisation.id());
+                moving |=
+                        isPresent(organisation.id()) && the(OutboxSender.class).round(organisation.id());
             }
             if (!moving) {
                 return;

@@ -23,8 +23,9 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
 
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final MovingItems MOVING = APPLICATION.the(MovingItems.class);
-    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Estate");
-    private static final TestOrganisation SHOP = authorised("Merchant");
+    private static final TestOrganisation BRAND =
+            TestOrganisation.brand(APPLICATION, "Estate").shared();
+    private static final TestOrganisation SHOP = authorised("Merchant").shared();
 
     /** A further partner of the brand. */
     public static TestOrganisation authorised(String name) {

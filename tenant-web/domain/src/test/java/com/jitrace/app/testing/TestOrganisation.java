@@ -77,6 +77,12 @@ public final class TestOrganisation {
                 application.the(Organisations.class).register(Organisation.Kind.OPERATOR, "Test operator", null, ""));
     }
 
+    /** Lets later test classes use it too. */
+    public TestOrganisation shared() {
+        application.share(id);
+        return this;
+    }
+
     public String name() {
         return name;
     }
