@@ -25,7 +25,7 @@ import org.hibernate.Session;
  * the uncertified ones before it.
  */
 @ApplicationScoped
-class FillingCases {
+public class FillingCases {
     private static final String PACK = "pack";
 
     private final Databases databases;
@@ -61,7 +61,7 @@ class FillingCases {
     private record Filling(String unit, Optional<Sscc> label, Packing.Contents contents) {}
 
     /** Packs all cases or none. */
-    PackingIntoCases.Outcome fill(SignedIn who, PackingIntoCases.Line line, Optional<PlaceInput> where) {
+    public PackingIntoCases.Outcome fill(SignedIn who, PackingIntoCases.Line line, Optional<PlaceInput> where) {
         ResolvedSelection items = resolver.gather(who.organisation(), line.items());
         List<Recorded.Trouble> troubles = items.troubles().isEmpty()
                 ? checking.piecewise(who.organisation(), PACK, items.shares()).stream()
@@ -69,14 +69,14 @@ class FillingCases {
                         .toList()
                 : items.troubles();
         if (!troubles.isEmpty()) {
-            return new PackingIntoCases.Stopped(0, troubles);
+            return new PackingIntoCases.Stopped(troubles);
         }
         BrandShare share = items.shares().getFirst();
-        List<Filling> fillings = fillings(line);
+        List<Filling> fillings = fillings(line, share.party().tenant());
         Optional<String> refused = databases.of(
                 who.organisation(), session -> write(session, who, recording.now(PACK, where), share, fillings));
         if (refused.isPresent()) {
-            return new PackingIntoCases.Stopped(0, List.of(new Recorded.Trouble("", refused.get())));
+            return new PackingIntoCases.Stopped(List.of(new Recorded.Trouble("", refused.get())));
         }
         Filling last = fillings.getLast();
         return new PackingIntoCases.Packed(
@@ -86,9 +86,9 @@ class FillingCases {
     }
 
     /** The cases, then the pallet. */
-    private List<Filling> fillings(PackingIntoCases.Line line) {
+    private List<Filling> fillings(PackingIntoCases.Line line, OrganisationId brand) {
         Iterator<Sscc> free =
-                numbers.next(line.cases() + (line.pallet() ? 1 : 0)).iterator();
+                numbers.nextOf(brand, line.cases() + (line.pallet() ? 1 : 0)).iterator();
         List<Filling> all = new ArrayList<>();
         for (int done = 0; done < line.cases(); done++) {
             int first = line.items().first() + done * line.each();

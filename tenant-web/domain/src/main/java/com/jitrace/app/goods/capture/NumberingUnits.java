@@ -44,13 +44,15 @@ public class NumberingUnits {
 
     /** The next number that no unit has; it is not given out again. Empty without a prefix, or when all numbers are used. */
     public Optional<Sscc> next() {
-        return nextOf(user.required().organisation());
+        return nextOf(user.required().organisation(), 1).stream().findFirst();
     }
 
-    /** The next numbers, in one transaction; fewer when they are used up, and none without a prefix. */
-    public List<Sscc> next(int count) {
-        OrganisationId brand = user.required().organisation();
-        return prefix(brand)
+    /** The next numbers of a brand for which this organisation packs, in one transaction; fewer when they are used up, and none without a prefix. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+    public List<Sscc> nextOf(OrganisationId brand, int count) {
+        return organisations
+                .findParty(user.required().organisation(), brand)
+                .flatMap(party -> prefix(brand))
                 .map(prefix -> databases.of(
                         brand,
                         session -> Stream.generate(() -> next(session, prefix))
@@ -58,15 +60,6 @@ public class NumberingUnits {
                                 .flatMap(Optional::stream)
                                 .toList()))
                 .orElse(List.of());
-    }
-
-    /** The next number from the prefix of a brand for which this organisation packs. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
-    public Optional<Sscc> nextOf(OrganisationId brand) {
-        return organisations
-                .findParty(user.required().organisation(), brand)
-                .flatMap(party -> prefix(brand))
-                .flatMap(prefix -> databases.of(brand, session -> next(session, prefix)));
     }
 
     private static Optional<Sscc> next(Session session, String prefix) {

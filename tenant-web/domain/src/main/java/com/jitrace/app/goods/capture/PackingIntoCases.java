@@ -7,6 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Packs goods at the end of a production line: releases neighbouring items of a batch, packs them into cases of one size, and puts the cases on a
@@ -40,12 +41,8 @@ public class PackingIntoCases {
      */
     public record Packed(int items, int cases, String pallet) implements Outcome {}
 
-    /**
-     * An obstacle was found.
-     *
-     * @param cases that were packed before it was found
-     */
-    public record Stopped(int cases, List<Recorded.Trouble> troubles) implements Outcome {}
+    /** An obstacle was found, and no case was packed. */
+    public record Stopped(List<Recorded.Trouble> troubles) implements Outcome {}
 
     private final MovingItems moving;
     private final FillingCases filling;
@@ -60,23 +57,29 @@ public class PackingIntoCases {
 
     public Outcome pack(Line line, Optional<PlaceInput> where) {
         if (line.cases() < 1 || line.cases() > CASES_MAX) {
-            return new Stopped(0, List.of(new Recorded.Trouble("", "cases.size")));
+            return new Stopped(List.of(new Recorded.Trouble("", "cases.size")));
         }
         Recorded released = line.lot().isBlank()
                 ? moving.release(line.items(), where)
                 : moving.releaseLot(line.items(), line.lot(), where);
-        if (released instanceof Recorded.NotRecorded not && !isReleased(not, line)) {
-            return new Stopped(0, not.troubles());
+        if (released instanceof Recorded.NotRecorded not) {
+            if (!isReleased(not)) {
+                return new Stopped(not.troubles());
+            }
+            if (!line.lot().isBlank()) {
+                return new Stopped(Stream.concat(
+                                not.troubles().stream(), Stream.of(new Recorded.Trouble("", "cases.lot-too-late")))
+                        .toList());
+            }
         }
         return filling.fill(user.required(), line, where);
     }
 
-    /** Items that are released already are only packed, unless a lot has to be recorded for them. */
-    private static boolean isReleased(Recorded.NotRecorded not, Line line) {
-        return line.lot().isBlank()
-                && not.troubles().stream()
-                        .allMatch(trouble -> trouble.hindrance()
-                                .filter(one -> one.why() == Obstacle.RELEASED)
-                                .isPresent());
+    /** Items that are released already are only packed; a lot cannot be recorded for them any more. */
+    private static boolean isReleased(Recorded.NotRecorded not) {
+        return not.troubles().stream()
+                .allMatch(trouble -> trouble.hindrance()
+                        .filter(one -> one.why() == Obstacle.RELEASED)
+                        .isPresent());
     }
 }

@@ -1,13 +1,11 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.capture.Commissioning;
-import com.jitrace.app.goods.capture.NumberingUnits;
+import com.jitrace.app.goods.capture.FillingCases;
 import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.PackingItems;
 import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.capture.Selection;
-import com.jitrace.app.goods.capture.Sscc;
 import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CaseLabel;
@@ -35,8 +33,7 @@ public class PackingParts {
     /** More than a line of a label has room for. */
     private static final int LOTS_MAX = 10;
 
-    private final PackingItems packing;
-    private final NumberingUnits numbers;
+    private final FillingCases filling;
     private final Commissioning batches;
     private final Databases databases;
     private final CurrentUser user;
@@ -54,20 +51,18 @@ public class PackingParts {
     private Supplying supplying;
 
     @Inject
-    PackingParts(
-            PackingItems packing,
-            NumberingUnits numbers,
-            Commissioning batches,
-            Databases databases,
-            CurrentUser user) {
-        this.packing = packing;
-        this.numbers = numbers;
+    PackingParts(FillingCases filling, Commissioning batches, Databases databases, CurrentUser user) {
+        this.filling = filling;
         this.batches = batches;
         this.databases = databases;
         this.user = user;
     }
 
-    /** @param each parts in a case; the last case may have fewer */
+    /**
+     * Packs all cases or none.
+     *
+     * @param each parts in a case; the last case may have fewer
+     */
     public PackingIntoCases.Outcome pack(Selection.Range parts, int each, Optional<PlaceInput> where) {
         Optional<IssuedItem> batch = batches.locateFirst(user.required().organisation(), parts.ref());
         if (batch.isEmpty()
@@ -79,25 +74,11 @@ public class PackingParts {
         if (each < 1 || (parts.last() - parts.first()) / each >= PackingIntoCases.CASES_MAX) {
             return refused("cases.size");
         }
-        int cases = 0;
-        for (long first = parts.first(); first <= parts.last(); first += each) {
-            Selection inside =
-                    new Selection.Range(parts.ref(), (int) first, (int) Math.min(first + each - 1, parts.last()));
-            if (packing.pack(
-                            inside,
-                            Optional.empty(),
-                            numbers.nextOf(batch.get().brand()).map(Sscc::value),
-                            where)
-                    instanceof PackingItems.NotPacked not) {
-                return new PackingIntoCases.Stopped(cases, not.troubles());
-            }
-            cases++;
-        }
-        return new PackingIntoCases.Packed(parts.last() - parts.first() + 1, cases, "");
+        return filling.fill(user.required(), new PackingIntoCases.Line(parts, "", each, false), where);
     }
 
     private static PackingIntoCases.Outcome refused(String code) {
-        return new PackingIntoCases.Stopped(0, List.of(new Recorded.Trouble("", code)));
+        return new PackingIntoCases.Stopped(List.of(new Recorded.Trouble("", code)));
     }
 
     /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */

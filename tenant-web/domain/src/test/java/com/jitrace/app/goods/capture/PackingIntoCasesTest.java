@@ -49,6 +49,18 @@ class PackingIntoCasesTest {
     }
 
     @Test
+    void aLotForReleasedItemsIsRefusedWithTheWayOut() {
+        PackingIntoCases.Line line = new PackingIntoCases.Line(wine.items(0, 5), "L-9", 6, false);
+
+        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped)
+                wine.asBrand(() -> APPLICATION.the(PackingIntoCases.class).pack(line, Optional.of(TestChannel.LYON)));
+
+        assertThat(stopped.troubles())
+                .extracting(Recorded.Trouble::code)
+                .containsExactly("capture.released", "cases.lot-too-late");
+    }
+
+    @Test
     void noCaseIsPackedWhenSomeItemsAreInACaseAlready() {
         assertThat(pack(wine.items(6, 11), 6, false)).isEqualTo(new PackingIntoCases.Packed(6, 1, ""));
         long before = newest(1).getFirst().id();

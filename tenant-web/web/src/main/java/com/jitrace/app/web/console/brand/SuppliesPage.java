@@ -182,9 +182,6 @@ public class SuppliesPage {
             return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
         }
         PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) result;
-        if (stopped.cases() > 0) {
-            shell.refuse(shell.say("cases.stopped", stopped.cases()));
-        }
         return outcome.tell("supplies", "pack", new Recorded.NotRecorded(stopped.troubles()));
     }
 
