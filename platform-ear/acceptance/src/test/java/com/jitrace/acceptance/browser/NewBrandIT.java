@@ -177,6 +177,7 @@ class NewBrandIT {
                 .fill("attribute-wine.vintage", "2021")
                 .click("save-product")
                 .isRefused("09506000134369");
+        assertThat(page.getByTestId("attribute-wine.alcohol")).isVisible();
         mei.fill("product-gtin", GTIN);
         page.getByTestId("picture-file").setInputFiles(new FilePayload("bottle.png", "image/png", picture()));
         mei.click("add-picture");

@@ -5,9 +5,7 @@ import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ValueType;
 import jakarta.faces.model.SelectItem;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A form field for an attribute of an industry pack.
@@ -16,32 +14,10 @@ import java.util.Locale;
  * @param label with the unit
  * @param help one more sentence, or ""
  * @param type of the HTML input: text, number or date; "choice" for a list
- * @param pack name of the pack
- * @param first whether it is the first field of its pack
  */
 public record AttributeForm(
-        String name,
-        String label,
-        String help,
-        String type,
-        List<SelectItem> choices,
-        boolean required,
-        String pack,
-        boolean first) {
-    static List<AttributeForm> all(List<IndustryPack> packs, Locale language) {
-        List<AttributeForm> forms = new ArrayList<>();
-        for (IndustryPack pack : packs) {
-            PackTexts texts = PackTexts.of(pack, language);
-            boolean first = true;
-            for (ProductAttribute attribute : pack.attributes()) {
-                forms.add(of(pack, attribute, texts, first));
-                first = false;
-            }
-        }
-        return forms;
-    }
-
-    private static AttributeForm of(IndustryPack pack, ProductAttribute attribute, PackTexts texts, boolean first) {
+        String name, String label, String help, String type, List<SelectItem> choices, boolean required) {
+    static AttributeForm of(IndustryPack pack, ProductAttribute attribute, PackTexts texts) {
         String unit =
                 attribute.unit().map(measure -> " (" + measure.symbol() + ")").orElse("");
         return new AttributeForm(
@@ -50,9 +26,7 @@ public record AttributeForm(
                 texts.help(attribute).orElse(""),
                 input(attribute.type()),
                 choices(attribute, texts),
-                attribute.required(),
-                texts.name(),
-                first);
+                attribute.required());
     }
 
     private static String input(ValueType type) {

@@ -95,7 +95,8 @@ public class CataloguePage {
                         Stream.of("", "gtin", "name", "description")
                                 .map(field -> new SelectItem(
                                         field, shell.say("table.field." + (field.isEmpty() ? "none" : field)))),
-                        AttributeForm.all(packs.all(), shell.locale()).stream()
+                        PackForm.all(packs.all(), shell.locale()).stream()
+                                .flatMap(pack -> pack.attributes().stream())
                                 .map(one -> new SelectItem(one.name(), one.label())))
                 .toList();
     }

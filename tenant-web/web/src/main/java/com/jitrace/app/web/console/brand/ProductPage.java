@@ -76,7 +76,7 @@ public class ProductPage implements Serializable {
     private String drafted = "";
 
     private boolean published;
-    private transient @Nullable List<AttributeForm> forms;
+    private transient @Nullable List<PackForm> forms;
 
     public record TypeChoice(String id, String name) {}
 
@@ -212,12 +212,21 @@ public class ProductPage implements Serializable {
         return where + value + ": " + advice;
     }
 
-    /** The fields that the industry packs add to a product, in their order. */
-    public List<AttributeForm> attributes() {
+    public List<PackForm> industries() {
         if (forms == null) {
-            forms = AttributeForm.all(packs.all(), shell.locale());
+            forms = PackForm.all(packs.all(), shell.locale());
         }
         return forms;
+    }
+
+    /** A product is of an industry as soon as it has one of its values. */
+    public boolean isOf(PackForm industry) {
+        return industry.attributes().stream().map(AttributeForm::name).anyMatch(filled()::containsKey);
+    }
+
+    /** The fields of all industry packs, in their order. */
+    public List<AttributeForm> attributes() {
+        return industries().stream().flatMap(pack -> pack.attributes().stream()).toList();
     }
 
     public List<VersionRow> versions() {
