@@ -32,7 +32,7 @@
     }, () => list.replaceChildren());
   };
 
-  // Who clicks twice sends once: until the next page is there, or for a moment when the answer is a file.
+  // Who clicks twice sends once: until the next page is there, or for a moment when the answer is a file. The button shows that it is at work.
   const SENT_MILLIS = 3000;
   const sent = new Set();
   document.addEventListener('submit', event => {
@@ -41,7 +41,11 @@
     const click = [...new FormData(form, event.submitter)].join();
     if (sent.has(click)) return event.preventDefault();
     sent.add(click);
-    setTimeout(() => sent.delete(click), SENT_MILLIS);
+    event.submitter?.setAttribute('aria-busy', 'true');
+    setTimeout(() => {
+      sent.delete(click);
+      event.submitter?.removeAttribute('aria-busy');
+    }, SENT_MILLIS);
   });
 
   // A file that would be refused for its size is refused before it is sent: a server that stops reading is not heard.
