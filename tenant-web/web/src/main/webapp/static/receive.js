@@ -137,25 +137,31 @@ function start() {
   };
   // of a link, people know the code that is printed beside it
   const printed = seen => seen.includes('://') && named(seen) || seen;
-  const title = (scan, result) => [result.product, printed(scan.code)].filter(Boolean).join(' · ');
   const reason = code => words[`reason.${code}`] || code;
   const worded = (key, ...values) => words[key].replace(/\{(\d)}/g, (_, at) => values[at]);
+  // the server writes 7F3KQ/11-19, and people count from 1
+  const items = name => name.replace(/^(\w{5})\/(\d+)(?:-(\d+))?$/, (_, ref, first, last) =>
+    worded(last ? 'items' : 'item', ref, ...[first, last].map(index => (Number(index) + 1).toLocaleString('en'))));
+  const title = (scan, result) => [result.product, scan.code === result.item ? items(scan.code) : printed(scan.code)].filter(Boolean).join(' · ');
+  const asDrawn = text => text.replace(/(^| )\{Shore([A-D])}$/, '$1Shore $2').replace(/(^| )Cel$/, '$1°C').replace(/(^| )um$/, '$1µm');
+  const awaitsSample = result => result.reasons?.length === 1 && (result.reasons[0].code || result.reasons[0]) === 'SAMPLE_IN_UNIT';
+  const heading = result => words[`decision.${awaitsSample(result) ? 'SAMPLE_DUE' : result.decision}`];
   const sentences = result => [...(result.say ? [result.say] : []), ...(result.unit ? ofUnit(result) : (result.reasons || []).map(one => reason(one.code || one))),
-    ...(result.deviations || []).map(one => worded(`finding.${one.by}${one.found ? '' : '-missing'}`, one.name, one.found, one.expected)),
+    ...(result.deviations || []).map(one => worded(`finding.${one.by}${one.found ? '' : '-missing'}`, one.name, asDrawn(one.found), asDrawn(one.expected))),
     ...(result.keyboard ? [words.keyboard] : []),
     ...(result.toMeasure ? [worded('live.to-measure', result.toMeasure)] : [])];
   const ofUnit = result => [words['unit-parts'].replace('{0}', result.parts),
     ...result.reasons.filter(one => !result.troubles.some(some => some.reasons.includes(one.code))).map(one => words[`unit.${one.code}`] || reason(one.code)),
-    ...result.troubles.map(some => `${some.items}: ${some.reasons.map(reason).join(' ')}`)];
+    ...result.troubles.map(some => `${items(some.items)}: ${some.reasons.map(reason).join(' ')}`)];
   const show = (scan, result) => {
     answer.className = `answer ${result.decision}`;
     answer.dataset.decision = result.decision;
     answer.dataset.code = scan.code;
     answer.querySelector('.sign').textContent = SIGNS[result.decision];
-    answer.querySelector('h2').textContent = words[`decision.${result.decision}`];
+    answer.querySelector('h2').textContent = heading(result);
     answer.querySelector('ul').replaceChildren(...sentences(result).map(text => element('li', text)));
     answer.querySelector('.code').textContent = title(scan, result);
-    count(result.decision, 1);
+    if (!awaitsSample(result)) count(result.decision, 1);
     sound(result.decision);
   };
   const count = (decision, more) => {
@@ -182,7 +188,7 @@ function start() {
   }
   const row = (scan, result, standing) => {
     const line = element('li', '', result.decision);
-    const word = element('b', `${SIGNS[result.decision]} ${words[`decision.${result.decision}`]}`);
+    const word = element('b', `${SIGNS[result.decision]} ${heading(result)}`);
     line.append(word, ' ', element('span', title(scan, result), 'code'), ' ', element('span', sentences(result).join(' ')), ' ', element('i', standing));
     return line;
   };
@@ -262,7 +268,7 @@ function start() {
     } else {
       return;
     }
-    if (scan.local) count(scan.local.decision, -1);
+    if (scan.local && !awaitsSample(scan.local)) count(scan.local.decision, -1);
     if (result.decision === 'MEASURE' && measure.hidden) askToMeasure(scan, result.measure);
   };
   const flush = () => {
@@ -296,7 +302,7 @@ function start() {
     const values = document.getElementById('values');
     values.replaceChildren(...wanted.map((one, i) => {
       const field = element('div');
-      const label = element('label', `${one.name} ${one.unit} (${words.target} ${one.target})`);
+      const label = element('label', `${one.name} ${asDrawn(one.unit)} (${words.target} ${one.target})`);
       const typed = element('input');
       Object.assign(typed, { type: 'text', id: `value-${i}`, required: one.required, autocomplete: 'off', maxLength: 200 });
       label.htmlFor = typed.id;

@@ -219,6 +219,11 @@ final class Desk implements AutoCloseable {
     /** Takes a screenshot and checks that the page has no accessibility violation of WCAG 2.2 AA. */
     Desk shown(String name) {
         shoot(page, name);
+        if (name.startsWith("week-")) {
+            assertThat(page.locator("main").innerText())
+                    .as("items are counted from 1 on " + name)
+                    .doesNotContainPattern("\\b[0-9A-Z]{5}/[0-9]");
+        }
         return this;
     }
 

@@ -42,6 +42,8 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
 
     private void wholeCases(Page page) {
         scan(cases.getFirst(), "QUARANTINE", "Parts still to measure: 1");
+        assertThat(page.getByTestId("answer").locator("h2")).hasText("Measure a sample");
+        assertThat(page.getByTestId("count-QUARANTINE")).hasText("0");
         measured(seals.get(3), "SAMPLED");
         scan(cases.getFirst(), "ACCEPT", "Parts in this unit: 10");
         GateDesk.answered(page, "ACCEPT", "Piston seal");

@@ -164,7 +164,7 @@ class GatePageIT {
         brand.post("/api/v1/holds", range(PARTS + 1, PARTS + 1) + ",\"reason\":\"dented\"}");
         GateDesk.wedge(clerk.page(), SSCC);
         GateDesk.answered(clerk.page(), "QUARANTINE", "Parts in this unit: 4.");
-        GateDesk.answered(clerk.page(), "QUARANTINE", ref + "/" + (PARTS + 1) + ": This part is held back");
+        GateDesk.answered(clerk.page(), "QUARANTINE", ref + " no. " + (PARTS + 2) + ": This part is held back");
         clerk.shown("gate-unit");
     }
 

@@ -94,7 +94,7 @@ final class PartsWeek {
                 .click("add-file")
                 .isRefused("Everybody could read this file");
         admin.page().navigate(site.url() + "/console/product.xhtml?tab=change&id=" + brake);
-        assertThat(admin.page().locator("label[for$=a-wine-alcohol]")).containsText("(needed for ");
+        assertThat(admin.page().getByTestId("attribute-wine.alcohol")).isHidden();
         admin.fill("new-file-title", "Manual")
                 .upload("new-file", new FilePayload("manual.pdf", "application/pdf", Uploads.document("Manual")))
                 .click("add-file")
@@ -244,7 +244,7 @@ final class PartsWeek {
                 .containsText(String.format("In order: %,d. Deviating: 2. With a fault: 0.", SEALS - 2));
         assertThat(supplier.page().getByTestId("bad-row")).hasCount(GateDay.TOO_THICK.size());
         supplier.click("records-anyway").fill("fgoods-region", "DE-BW").click("records-commit");
-        until(supplier, "records-receipt", String.format("%,d records", SEALS));
+        until(supplier, "records-receipt", String.format("Done: %,d records", SEALS));
         return seals;
     }
 
@@ -290,6 +290,9 @@ final class PartsWeek {
         assertThat(admin.follow("Typing error").page().getByTestId("approval-what"))
                 .containsText(SEAL + ", thickness 25.00 mm");
         admin.click("approve").isTold("Approved");
+        assertThat(clerk.open("home").click("news").page().locator("main"))
+                .containsText(" no. " + (GateDay.MISMEASURED + 1) + " in although");
+        clerk.open("aside");
         for (int index : GateDay.TOO_THICK) {
             clerk.click(row(clerk, seals.get(index)).getByTestId("to-back"))
                     .fill("why", "Too thick")
@@ -302,7 +305,11 @@ final class PartsWeek {
                         .click("trace-back")
                         .page()
                         .locator("main"))
-                .containsText("Domaine du Moulin");
+                .containsText("Gate: put aside, out of tolerance");
+        assertThat(supplier.page().locator("main")).containsText("Domaine du Moulin");
+        assertThat(supplier.page().getByTestId("way-step").last()).containsText("Sent back");
+        assertThat(admin.open("goods").page().locator("main"))
+                .containsText(seals.getFirst().substring(0, 5) + " · 1 item");
         supplier.follow("Parts sent back to you: 2").inBoth("week-deliveries");
         assertThat(supplier.page().locator("main")).containsText("its maker measured 2.61 mm");
         assertThat(supplier.click("to-arrived").page().getByTestId("goods-region"))
@@ -373,7 +380,10 @@ final class PartsWeek {
         }
         maker.settle();
         assertThat(admin.open("quality").page().getByTestId("quality-answer")).hasText(SUPPLIER + ": accepted");
-        admin.click("quality-notice").fill("quality-closing", "Replaced").click("quality-close");
+        assertThat(admin.click("quality-notice").page().getByTestId("quality-state"))
+                .hasText("recall approved");
+        assertThat(admin.page().getByTestId("quality-recall")).hasCount(0);
+        admin.fill("quality-closing", "Replaced").click("quality-close");
         until(supplier, "claim-state", "settled");
         supplier.follow(String.format("0 held, %,d recalled", SEALS));
     }
@@ -393,11 +403,12 @@ final class PartsWeek {
                     .page()
                     .getByTestId("refused-piece");
             assertThat(refused).hasCount(2);
+            assertThat(auditor.page().locator("#refused")).containsText("its maker measured 2.61 mm");
             auditor.click(refused.filter(
                             new Locator.FilterOptions().setHasText("no. " + (GateDay.TOO_THICK.getFirst() + 1))))
                     .shown("week-trace-kept");
             assertThat(auditor.page().locator("main").innerText())
-                    .contains("Kept at the gate when its case was opened")
+                    .contains("Kept at the gate when its case was opened", "out of tolerance (its case or pallet)")
                     .doesNotContain("Something was noted");
             Page trace = auditor.open("trace")
                     .fill("trace-of", built)
@@ -407,11 +418,11 @@ final class PartsWeek {
             assertThat(trace.getByTestId("trace-recalled")).hasCount(2);
             assertThat(trace.getByTestId("trace-table")).containsText(LOT);
             assertThat(trace.getByTestId("decisions")).containsText("Checked and released");
-            auditor.fill("trace-of", seals.get(GateDay.MISMEASURED))
+            auditor.fill("trace-of", seals.getFirst().substring(0, 5) + " no. " + (GateDay.MISMEASURED + 1))
                     .click("trace-back")
                     .shown("week-trace-seal");
             assertThat(trace.getByTestId("decisions").innerText())
-                    .contains("thickness 25.00 mm", "Typing error", "Recalled instead");
+                    .contains("thickness 25.00 mm", "Let in by a second person", "Typing error", "Recalled instead");
             assertThat(trace.getByTestId("made-by")).hasText(Pattern.compile("Seal drawing[0-9a-f]{64}"));
         }
     }

@@ -12,7 +12,6 @@ import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,8 @@ public class RecordedGoods {
         // the shipment of a case first takes it off its pallet, which stays
         boolean moves = statements.stream().anyMatch(Movement.class::isInstance);
         Set<String> units = new LinkedHashSet<>();
-        List<BatchItems> items = new ArrayList<>();
+        // goods that a gate sends back are received and shipped in one record
+        Set<BatchItems> items = new LinkedHashSet<>();
         for (Statement statement : statements) {
             if (statement instanceof Movement movement && movement.goods() instanceof Goods.Loose loose) {
                 items.addAll(loose.items());

@@ -48,7 +48,8 @@ public class FollowingChanges {
      * @param to the receiver of a shipment, or ""
      * @param region ISO 3166-2, or ""
      */
-    public record Happening(long at, String act, String author, String to, String ref, String region, long items) {}
+    public record Happening(
+            long at, String act, String author, String to, String ref, String region, long items, long leaf) {}
 
     private final Databases databases;
     private final CurrentUser user;
@@ -90,7 +91,7 @@ public class FollowingChanges {
                             NEWEST_MAX)
                     .list(session, row -> row.getLong(1));
             return Sql.of(
-                            "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1) FROM rm_event"
+                            "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1), leaf_index FROM rm_event"
                                     + " WHERE leaf_index IN (?) GROUP BY leaf_index, block_time, act, author, to_party, ref, region"
                                     + " ORDER BY leaf_index DESC, ref LIMIT ?",
                             leaves,
@@ -104,7 +105,8 @@ public class FollowingChanges {
                                     row.getString(4),
                                     row.getString(5),
                                     row.getString(6),
-                                    row.getLong(7)));
+                                    row.getLong(7),
+                                    row.getLong(8)));
         });
     }
 }

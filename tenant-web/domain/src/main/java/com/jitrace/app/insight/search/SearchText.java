@@ -3,16 +3,14 @@ package com.jitrace.app.insight.search;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.ItemNumbers;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What a scanned or typed text may name. */
 record SearchText(String text) {
 
-    private static final Pattern NUMBERED = Pattern.compile("(?i)([0-9A-Z]{5})(/| +(?:no\\.? *)?)([0-9]{1,7})");
     private static final int REF_CHARACTERS = 5;
 
     SearchText {
@@ -26,12 +24,9 @@ record SearchText(String text) {
 
     /** An item by batch and number: "7F3KQ 12" counts from 1 as pages do, "7F3KQ/11" from 0 as the chain does. */
     Optional<Selection.Range> numbered() {
-        Matcher item = NUMBERED.matcher(text);
-        if (!item.matches()) {
-            return Optional.empty();
-        }
-        int index = Integer.parseInt(item.group(3)) - (item.group(2).equals("/") ? 0 : 1);
-        return Optional.of(new Selection.Range(item.group(1).toUpperCase(Locale.ROOT), index, index));
+        return ItemNumbers.read(text)
+                .filter(ItemNumbers::isOne)
+                .map(item -> new Selection.Range(item.ref(), item.first(), item.last()));
     }
 
     /** The batch, if the text is the beginning of a code. */

@@ -42,6 +42,13 @@ public record Characteristic(String name, String unit, NominalValue target, bool
                 .replaceAll("^Shore ([A-D])$", "{Shore$1}");
     }
 
+    /** A unit, or a value that ends with one, as drawings write it, where few people know the UCUM code. */
+    public static String asDrawn(String text) {
+        return text.replaceFirst("(^| )\\{Shore([A-D])}$", "$1Shore $2")
+                .replaceFirst("(^| )Cel$", "$1°C")
+                .replaceFirst("(^| )um$", "$1µm");
+    }
+
     CanonicalJson json() {
         CanonicalJson json = CanonicalJson.EMPTY
                 .with("confidential", confidential ? 1 : 0)

@@ -92,7 +92,7 @@ public final class SpecificationText {
                             Decimal.written(number.nominal()),
                             number.lower().map(Decimal::written).orElse(""),
                             number.upper().map(Decimal::written).orElse(""),
-                            one.unit())
+                            Characteristic.asDrawn(one.unit()))
                     + flags;
         }
         return one.name() + " = " + ((NominalValue.Words) one.target()).expected() + flags;

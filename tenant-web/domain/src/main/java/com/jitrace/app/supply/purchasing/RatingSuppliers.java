@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.receiving.BlockedParts;
+import com.jitrace.app.supply.receiving.Finding;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.ListingAside;
 import com.jitrace.app.supply.receiving.Reason;
@@ -44,11 +45,11 @@ public class RatingSuppliers {
     public record Stopped(String customer, String part, long held, long recalled) {}
 
     /** A piece that a gate keeps out or sent back, with the first reason against it. */
-    public record RefusedPiece(String ref, int index, Reason reason) {}
+    public record RefusedPiece(String ref, int index, Reason reason, List<Finding> findings) {}
 
-    private record Piece(String ref, int index) {
+    private record Piece(String ref, int index, List<Finding> findings) {
         RefusedPiece against(Reason reason) {
-            return new RefusedPiece(ref, index, reason);
+            return new RefusedPiece(ref, index, reason, findings);
         }
     }
 
@@ -119,7 +120,7 @@ public class RatingSuppliers {
         return databases.of(
                 user.required().organisation(),
                 session -> Sql.of(
-                                "SELECT p.ref, p.item_index, p.refused_for FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
+                                "SELECT p.ref, p.item_index, p.refused_for, p.findings FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
                                         + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
                                 Sql.ascii(key),
                                 REFUSED_PIECES_MAX)
@@ -128,7 +129,11 @@ public class RatingSuppliers {
                                 row -> GateScan.reasons(row.getString(3)).stream()
                                         .filter(Reason::isAgainstPart)
                                         .findFirst()
-                                        .map(new Piece(row.getString(1), row.getInt(2))::against))
+                                        .map(
+                                                new Piece(
+                                                                row.getString(1),
+                                                                row.getInt(2),
+                                                                Finding.read(row.getString(4)))::against))
                         .stream()
                         .flatMap(Optional::stream)
                         .toList());

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallingContents;
@@ -131,12 +130,7 @@ public class HandlingNotices {
         if (!notice.isOpen()) {
             return Optional.of("quality.closed-already");
         }
-        boolean asked = register.steps(notice).stream()
-                .filter(step -> step.state() == QualityNotice.State.RECALL_ASKED)
-                .flatMap(step -> step.outcome().stream())
-                .map(approval -> session.find(ApprovalRequest.class, approval))
-                .anyMatch(request -> request.state() != ApprovalRequest.State.DECLINED);
-        return asked ? Optional.of("quality.recall-asked-already") : Optional.empty();
+        return register.recall(notice).canBeAsked() ? Optional.empty() : Optional.of("quality.recall-asked-already");
     }
 
     /** Closes the notice; holds and recalls stay in force. */

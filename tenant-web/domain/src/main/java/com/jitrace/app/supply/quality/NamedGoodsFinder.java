@@ -8,13 +8,13 @@ import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hibernate.Session;
 
@@ -33,7 +33,6 @@ class NamedGoodsFinder {
 
     record Nothing() implements Search {}
 
-    private static final Pattern RANGE = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})-([0-9]{1,8})");
     private static final Pattern BATCH = Pattern.compile("[0-9A-Z]{5}");
 
     private final Databases databases;
@@ -58,7 +57,7 @@ class NamedGoodsFinder {
                 return new Several();
             }
             Goods named = origin.map(found -> new Goods(found.lot(), found.items()))
-                    .or(() -> range(text))
+                    .or(() -> records.isEmpty() ? range(text) : Optional.empty())
                     .or(() -> batch(session, text))
                     .orElseGet(() -> new Goods(
                             "", records.stream().map(NamedGoodsFinder::items).toList()));
@@ -90,13 +89,7 @@ class NamedGoodsFinder {
     }
 
     private static Optional<Goods> range(String text) {
-        Matcher range = RANGE.matcher(text);
-        if (!range.matches()) {
-            return Optional.empty();
-        }
-        int first = Integer.parseInt(range.group(2));
-        int last = Integer.parseInt(range.group(3));
-        return first > last ? Optional.empty() : Optional.of(stretch(range.group(1), first, last));
+        return ItemNumbers.read(text).map(items -> stretch(items.ref(), items.first(), items.last()));
     }
 
     private static Goods stretch(String ref, int first, int last) {

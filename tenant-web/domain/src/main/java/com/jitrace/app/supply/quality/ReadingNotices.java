@@ -57,6 +57,13 @@ public class ReadingNotices {
                         rows.tellings().stream().map(this::told).toList()));
     }
 
+    /** What became of the recall of an open notice. */
+    public NoticeRecall readRecall(QualityNotice notice) {
+        return notice.state() == QualityNotice.State.RECALL_ASKED
+                ? databases.of(user.required().organisation(), session -> new Register(session).recall(notice))
+                : NoticeRecall.NONE;
+    }
+
     private static Optional<Rows> rows(Session session, String id) {
         Register register = new Register(session);
         return register.find(id)

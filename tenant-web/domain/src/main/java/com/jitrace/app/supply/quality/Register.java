@@ -1,11 +1,13 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.supply.trace.Origin;
 import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The quality notices in an organisation's database, in the caller's transaction. */
@@ -53,6 +55,14 @@ record Register(Session session) {
         for (int i = 0; i < stretches.size(); i++) {
             session.persist(new NoticeItems(notice.id(), place + i, telling, stretches.get(i)));
         }
+    }
+
+    NoticeRecall recall(QualityNotice notice) {
+        return NoticeRecall.of(steps(notice).stream()
+                .filter(step -> step.state() == QualityNotice.State.RECALL_ASKED)
+                .flatMap(step -> step.outcome().stream())
+                .map(approval -> session.find(ApprovalRequest.class, approval).state())
+                .collect(Collectors.toSet()));
     }
 
     /** Oldest first. */

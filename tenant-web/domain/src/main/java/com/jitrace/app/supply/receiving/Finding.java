@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.SpecificationComparison;
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import java.nio.charset.StandardCharsets;
@@ -20,10 +22,14 @@ public record Finding(boolean byMaker, SpecificationComparison.Deviation deviati
                 : Reason.SPECIFICATION_DIFFERS;
     }
 
-    /** Key of the sentence; its values are the name, the found and the expected value. */
-    public String textKey() {
-        return "receiving.finding." + (byMaker ? "maker" : "gate")
-                + (deviation.found().isEmpty() ? "-missing" : "");
+    /** As a sentence. */
+    public String in(Texts texts) {
+        return texts.say(
+                "receiving.finding." + (byMaker ? "maker" : "gate")
+                        + (deviation.found().isEmpty() ? "-missing" : ""),
+                deviation.name(),
+                Characteristic.asDrawn(deviation.found()),
+                Characteristic.asDrawn(deviation.expected()));
     }
 
     static String written(List<Finding> findings) {
@@ -38,7 +44,8 @@ public record Finding(boolean byMaker, SpecificationComparison.Deviation deviati
                                 .with("name", one.deviation.name())));
     }
 
-    static List<Finding> read(String written) {
+    /** Reads the column {@code findings} of {@code receiving_part}. */
+    public static List<Finding> read(String written) {
         return written.isEmpty()
                 ? List.of()
                 : objects(written)

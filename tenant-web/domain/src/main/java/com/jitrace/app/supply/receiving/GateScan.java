@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -240,7 +241,7 @@ public class GateScan {
         }
         return Finding.objects(measured())
                 .map(one -> (one.text("name") + " " + one.text("value") + " "
-                                + (one.text("unit").equals("1") ? "" : one.text("unit")))
+                                + (one.text("unit").equals("1") ? "" : Characteristic.asDrawn(one.text("unit"))))
                         .strip())
                 .toList();
     }

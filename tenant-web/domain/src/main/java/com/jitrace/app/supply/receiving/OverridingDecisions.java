@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -139,8 +140,9 @@ public class OverridingDecisions implements Decidable {
         String values =
                 finding.now(session, self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
                         .map(Finding::deviation)
-                        .map(one -> one.name() + " " + (one.found().isEmpty() ? "–" : one.found()) + " ("
-                                + one.expected() + ")")
+                        .map(one ->
+                                one.name() + " " + (one.found().isEmpty() ? "–" : Characteristic.asDrawn(one.found()))
+                                        + " (" + Characteristic.asDrawn(one.expected()) + ")")
                         .distinct()
                         .limit(FINDINGS_SHOWN_MAX)
                         .collect(Collectors.joining("; "));

@@ -15,6 +15,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class TraceStartResolver {
     }
 
     /**
-     * An item by its code, link or name (7F3KQ/12), a batch by its reference, a lot by its label or id, or goods by the serial or lot number in
+     * An item by its code, link or name (7F3KQ/11, 7F3KQ no. 12), a batch by its reference, a lot by its label or id, or goods by the serial or lot number in
      * their maker's records. Empty when several lots have the number.
      */
     Optional<Origin> find(OrganisationId self, String typed) {
@@ -59,12 +60,18 @@ class TraceStartResolver {
                         .or(() -> named(session, text))
                         .or(() -> batch(session, text))
                         .or(() -> lot(session, text))
-                        .or(() -> recorded(session, text)));
+                        .or(() -> recorded(session, text))
+                        .or(() -> numbered(session, text)));
     }
 
     private Optional<Origin> named(Session session, String text) {
         Matcher name = NAME.matcher(text);
         return name.matches() ? item(session, name.group(1), Integer.parseInt(name.group(2))) : Optional.empty();
+    }
+
+    /** Tried last, because a lot can be called "SEALS 7". */
+    private Optional<Origin> numbered(Session session, String text) {
+        return ItemNumbers.read(text).filter(ItemNumbers::isOne).flatMap(one -> item(session, one.ref(), one.first()));
     }
 
     private Optional<Origin> item(Session session, String ref, int index) {

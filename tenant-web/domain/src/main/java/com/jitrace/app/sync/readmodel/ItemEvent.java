@@ -5,6 +5,7 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.io.Serializable;
+import java.util.List;
 
 /** A step in the journey of a run of items: what one entry did to them. */
 @Entity
@@ -166,6 +167,17 @@ public class ItemEvent {
     /** Whether it is a shipment to its own author, with which a gate keeps parts of an opened unit out of the stock. */
     public boolean isKeptAtGate() {
         return act.equals("ship") && author.equals(toParty);
+    }
+
+    /** Whether it ships back what the step before it received, in the same signed batch. A part of an opened unit came from its receiver. */
+    public boolean refuses(ItemEvent before) {
+        String batch = entry.substring(0, entry.indexOf(':') + 1);
+        return act.equals("ship")
+                && before.act.equals("receive")
+                && !isKeptAtGate()
+                && !batch.isEmpty()
+                && before.entry.startsWith(batch)
+                && List.of(toParty, author).contains(before.priorCustodian);
     }
 
     public String toParty() {

@@ -67,6 +67,7 @@ class AuditorTest {
                         "readEnd",
                         "readForward",
                         "readReach",
+                        "readRecall",
                         "readWay",
                         "pack",
                         "back",

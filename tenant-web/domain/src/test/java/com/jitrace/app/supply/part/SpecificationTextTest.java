@@ -38,5 +38,6 @@ class SpecificationTextTest {
         assertThat(read.characteristics())
                 .extracting(Characteristic::unit)
                 .containsExactly("{ShoreA}", "um", "Cel", "N/mm2");
+        assertThat(SpecificationText.write(read.characteristics())).contains("Shore A", "µm", "°C");
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.purchasing;
 import static com.jitrace.app.testing.TestWorks.GOOD;
 import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
@@ -118,7 +119,12 @@ class OrderingPartsTest {
         assertThat(figures.score()).contains(50);
         List<RatingSuppliers.RefusedPiece> refused =
                 works.admin(RatingSuppliers.class, it -> it.refused(figures.key()));
-        assertThat(refused).containsExactly(new RatingSuppliers.RefusedPiece(works.ref, 1, Reason.OUT_OF_TOLERANCE));
+        assertThat(refused)
+                .extracting(
+                        RatingSuppliers.RefusedPiece::ref,
+                        RatingSuppliers.RefusedPiece::index,
+                        RatingSuppliers.RefusedPiece::reason)
+                .containsExactly(tuple(works.ref, 1, Reason.OUT_OF_TOLERANCE));
     }
 
     private void aNoticeIsAnsweredByItsSupplierAndByNoOther() {

@@ -60,7 +60,7 @@ public final class PageAccess {
             Map.entry("/console/supplies.xhtml", SUPPLIERS),
             Map.entry("/console/partrecords.xhtml", SUPPLIERS),
             Map.entry("/console/jobs.xhtml", EVERYONE),
-            Map.entry("/console/approvals.xhtml", BRAND),
+            Map.entry("/console/approvals.xhtml", GATE),
             Map.entry("/console/goods.xhtml", GOODS),
             Map.entry("/console/incoming.xhtml", GOODS),
             Map.entry("/console/import.xhtml", GOODS),

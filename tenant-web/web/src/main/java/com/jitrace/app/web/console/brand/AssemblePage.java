@@ -155,7 +155,8 @@ public class AssemblePage {
         return built == null
                 ? List.of()
                 : built.troubles().stream()
-                        .map(trouble -> new Fault(names.product(trouble.subject()), shell.say(trouble.code())))
+                        .map(trouble ->
+                                new Fault(shell.items(names.product(trouble.subject())), shell.say(trouble.code())))
                         .toList();
     }
 

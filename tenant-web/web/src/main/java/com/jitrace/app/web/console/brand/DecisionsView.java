@@ -4,11 +4,11 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.supply.receiving.DecidedScans;
+import com.jitrace.app.supply.receiving.Decision;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.receiving.PartHold;
 import com.jitrace.app.supply.trace.Node;
-import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -67,21 +67,10 @@ public class DecisionsView {
         return READERS.stream().anyMatch(user.required()::has);
     }
 
-    /** What a step of a journey was. The chain has a gate's decisions as observations, and parts that stay there as a shipment to oneself. */
-    String what(ItemEvent step) {
-        if (step.isKeptAtGate()) {
-            return shell.say("way.kept-at-gate");
-        }
-        List<GateScan> known =
-                step.act().equals("observe") && isReader() ? scans.about(step.ref(), step.first()) : List.of();
-        return known.stream()
-                .filter(scan -> scan.outboxId() > 0 && scan.scannedAt() == step.capturedAt())
-                .findFirst()
-                .map(this::what)
-                .orElseGet(() -> shell.say("act." + step.act()));
-    }
-
     private String what(GateScan scan) {
+        if (scan.decision() == Decision.ACCEPT && !scan.overrules().isEmpty()) {
+            return shell.say("receiving.let-in-by-exception");
+        }
         return shell.say(
                 scan.unit().isPresent() ? "receiving.of-unit" : "receiving.of-part",
                 shell.say(scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));
@@ -94,7 +83,7 @@ public class DecisionsView {
         }
         scan.unit().stream()
                 .flatMap(unit -> unit.troubles().stream())
-                .forEach(some -> details.add(shell.say("receiving.kept-out", some.shown())));
+                .forEach(some -> details.add(shell.say("receiving.kept-out", shell.items(some.shown()))));
         details.addAll(scan.measuredValues());
         if (!scan.words().isEmpty()) {
             details.add(scan.words());

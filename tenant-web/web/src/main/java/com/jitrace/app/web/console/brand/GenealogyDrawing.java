@@ -7,12 +7,12 @@ import java.util.List;
  * are links. The table beside it has the same content.
  */
 final class GenealogyDrawing {
-    private static final int COLUMN = 230;
+    private static final int COLUMN = 330;
     private static final int ROW = 40;
-    private static final int BOX_WIDTH = 200;
+    private static final int BOX_WIDTH = 300;
     private static final int BOX_HEIGHT = 30;
     private static final int MARGIN = 6;
-    private static final int LETTERS_MAX = 24;
+    private static final int LETTERS_MAX = 38;
     /** First code point of the scripts with wide characters. */
     private static final int WIDE_FROM = 0x2E80;
 

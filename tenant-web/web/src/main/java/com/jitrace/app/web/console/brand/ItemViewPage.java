@@ -209,7 +209,7 @@ public class ItemViewPage {
         return item().map(known -> steps(known.journey()))
                 .or(() -> unit().map(view -> view.journey().stream()
                         .map(event -> new Step(
-                                shell.say("act." + event.act()),
+                                ways.what(event),
                                 who(event.author()),
                                 who(event.toParty()),
                                 phrases.region(view.region(event)),
@@ -225,7 +225,7 @@ public class ItemViewPage {
                 .mapToObj(i -> {
                     ItemEvent event = journey.get(i);
                     return new Step(
-                            ways.what(event),
+                            ways.what(journey, i),
                             who(event.author()),
                             event.isKeptAtGate() ? "" : who(event.toParty()),
                             event.region().isEmpty() ? "" : phrases.region(event.region()),

@@ -50,8 +50,8 @@ class MovementOutcome {
     private String sentence(Recorded.Trouble trouble) {
         return trouble.hindrance()
                 .map(this::sentence)
-                .orElseGet(() ->
-                        (trouble.subject().isEmpty() ? "" : trouble.subject() + ": ") + trouble.sentence(shell.text()));
+                .orElseGet(() -> (trouble.subject().isEmpty() ? "" : shell.items(trouble.subject()) + ": ")
+                        + trouble.sentence(shell.text()));
     }
 
     private String sentence(Hindrance hindrance) {

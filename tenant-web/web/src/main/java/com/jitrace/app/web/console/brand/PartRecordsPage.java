@@ -100,7 +100,8 @@ public class PartRecordsPage {
 
     /** The target with its unit, shown beside a field. */
     public String target(Characteristic one) {
-        return one.target().shown() + (one.unit().isEmpty() || one.unit().equals("1") ? "" : " " + one.unit());
+        return one.target().shown()
+                + (one.unit().isEmpty() || one.unit().equals("1") ? "" : " " + Characteristic.asDrawn(one.unit()));
     }
 
     /** Drawings and documents of the chosen part number. */
@@ -173,16 +174,16 @@ public class PartRecordsPage {
             not.faults().forEach(this::tell);
             return null;
         }
-        shell.go("partrecords", "part.registered", ((RegisteringParts.Registered) result).subject());
+        shell.go("partrecords", "part.registered", shell.items(((RegisteringParts.Registered) result).subject()));
         return choose();
     }
 
     private void tell(RecordFault fault) {
-        String where = fault.where();
+        String where = shell.items(fault.where());
         shell.refuse((where.isEmpty() ? "" : where + ": ")
                 + shell.say(
                         fault.kind() == RecordFault.Kind.CELLS ? "part.pieces-bad" : fault.textKey(),
-                        fault.expected()));
+                        Characteristic.asDrawn(fault.expected())));
     }
 
     public PlaceForm getPlace() {

@@ -4,17 +4,18 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.quality.Claim;
 import com.jitrace.app.supply.quality.HandlingNotices;
+import com.jitrace.app.supply.quality.NoticeRecall;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.SendingClaims;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one quality notice with the goods concerned, the steps taken and the possible ones. */
@@ -87,7 +88,14 @@ public class QualityNoticePage {
     }
 
     public String state() {
-        return shell.say("quality.state." + notice().state());
+        return shell.say(stateKey(notice(), reading.readRecall(notice())));
+    }
+
+    static String stateKey(QualityNotice notice, NoticeRecall recall) {
+        return switch (recall) {
+            case NONE, WAITING -> "quality.state." + notice.state();
+            case APPROVED, DECLINED -> "quality.recall." + recall;
+        };
     }
 
     public String severity() {
@@ -111,11 +119,9 @@ public class QualityNoticePage {
     }
 
     public String items() {
-        return String.join(
-                ", ",
-                view().orElseThrow().goods().items().stream()
-                        .map(Origin.Stretch::name)
-                        .toList());
+        return view().orElseThrow().goods().items().stream()
+                .map(some -> shell.items(some.name()))
+                .collect(Collectors.joining(", "));
     }
 
     public List<ReachLines.Line> lines() {
@@ -144,7 +150,10 @@ public class QualityNoticePage {
         return notice().isHoldable() && (isAdmin() || user.required().has(Role.BRAND_USER));
     }
 
-    /** Whether the signed-in user can request a recall and close the notice. */
+    public boolean isRecallable() {
+        return isClosable() && reading.readRecall(notice()).canBeAsked();
+    }
+
     public boolean isClosable() {
         return notice().isOpen() && isAdmin();
     }

@@ -70,7 +70,7 @@ public class QualityPage {
                 shell.say("quality.severity." + notice.finding().severity()),
                 notice.fromParty().isEmpty() ? notice.writtenByName() : names.party(notice.fromParty()),
                 shell.minute(notice.enteredAt()),
-                shell.say("quality.state." + notice.state()),
+                shell.say(QualityNoticePage.stateKey(notice, reading.readRecall(notice))),
                 standings.stream()
                         .map(one -> one.supplier() + ": " + shell.say("quality.claim." + one.state()))
                         .toList());

@@ -1,6 +1,9 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.ImportingRecords;
 import com.jitrace.app.supply.part.RecordFault;
 import com.jitrace.app.supply.part.Supplying;
@@ -37,6 +40,9 @@ public class RecordFilePage {
 
     @Inject
     private LastPlaces places;
+
+    @Inject
+    private Jobs jobs;
 
     private @Nullable Part file;
     private boolean leaveOut;
@@ -124,8 +130,14 @@ public class RecordFilePage {
     /** The receipt of a committed file, or "". */
     public String receipt() {
         return state().orElse(null) instanceof ImportingRecords.Receipt one
-                ? shell.say("part.file-receipt", one.done(), one.fileHash())
+                ? shell.say(isWritten(one) ? "part.file-written" : "part.file-receipt", one.done(), one.fileHash())
                 : "";
+    }
+
+    private boolean isWritten(ImportingRecords.Receipt receipt) {
+        return jobs.find(receipt.job())
+                .filter(job -> job.state() == Job.State.DONE)
+                .isPresent();
     }
 
     public TableForm table() {
@@ -172,7 +184,7 @@ public class RecordFilePage {
                                     ? run.lines()
                                             .get(Integer.parseInt(fault.expected()) - 1)
                                             .toString()
-                                    : fault.expected());
+                                    : Characteristic.asDrawn(fault.expected()));
                     return fault.kind() == RecordFault.Kind.UNKNOWN_CHARACTERISTIC
                                     || (fault.kind() == RecordFault.Kind.MISSING && column < 0)
                             ? new TableForm.FaultyCell(0, column, fault.subject(), "", advice)

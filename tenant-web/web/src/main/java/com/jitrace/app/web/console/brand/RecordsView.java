@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.PartFiles;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.SpecificationComparison;
@@ -98,7 +99,9 @@ public class RecordsView {
         row.read().record().measured().values().forEach((name, value) -> {
             boolean plain = value.unit().isEmpty() || value.unit().equals("1");
             values.add(new Value(
-                    name, plain ? value.text() : value.text() + " " + value.unit(), trouble(deviations, name)));
+                    name,
+                    plain ? value.text() : value.text() + " " + Characteristic.asDrawn(value.unit()),
+                    trouble(deviations, name)));
         });
         row.read().sealed().keySet().forEach(name -> values.add(new Value(name, shell.say("trace.sealed"), "")));
         deviations.stream()
@@ -112,7 +115,7 @@ public class RecordsView {
         return deviations.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
-                .map(one -> shell.say("part.fault." + one.kind().name(), one.expected()))
+                .map(one -> shell.say("part.fault." + one.kind().name(), Characteristic.asDrawn(one.expected())))
                 .orElse("");
     }
 }

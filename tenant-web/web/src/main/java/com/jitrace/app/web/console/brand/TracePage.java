@@ -86,6 +86,15 @@ public class TracePage {
         return shell.parameter("of").trim();
     }
 
+    /** What was asked for; links name an item as programs do. */
+    public String shown() {
+        return start().filter(item -> item.items().name().equals(of())).isPresent() ? shell.items(of()) : of();
+    }
+
+    public String heading() {
+        return shell.say(isForward() ? "trace.forward-of" : "trace.back-of", shown());
+    }
+
     public boolean isForward() {
         return shell.parameter("way").equals(FORWARD);
     }
@@ -168,7 +177,7 @@ public class TracePage {
             Map<Integer, String> jumps = ways.jumps(told);
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
-                            ways.what(told.get(i)),
+                            ways.what(told, i),
                             names.party(told.get(i).author()),
                             names.place(told.get(i).region()),
                             shell.minute(told.get(i).happenedAt()),
@@ -218,8 +227,7 @@ public class TracePage {
                         node.content() instanceof Node.Sealed,
                         !node.together()))
                 .toList();
-        return GenealogyDrawing.of(
-                stops, shell.say(isForward() ? "trace.forward-of" : "trace.back-of", of()), shell.say("trace.twin"));
+        return GenealogyDrawing.of(stops, heading(), shell.say("trace.twin"));
     }
 
     /** In the order of the drawing, depth first. */
@@ -263,7 +271,7 @@ public class TracePage {
 
     private String label(Node node) {
         if (node.content() instanceof Node.Items items) {
-            return items.items().name() + (items.product().isEmpty() ? "" : " " + items.product());
+            return shell.items(items.items().name()) + (items.product().isEmpty() ? "" : " " + items.product());
         } else if (node.content() instanceof Node.Pieces pieces) {
             return pieces.product().isEmpty() ? pieces.lot() : pieces.product();
         }

@@ -1,30 +1,62 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.supply.trace.ReadingObservations;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Words the visible journey of an item, with a remark at each event that is implausible after the previous one. */
+@Named
 @RequestScoped
-class WayView {
+public class WayView {
+    private static final String OBSERVE = "observe";
+
     private final TraceNames names;
-    private final DecisionsView decisions;
+    private final ReadingObservations observations;
     private final Shell shell;
 
     @Inject
-    WayView(TraceNames names, DecisionsView decisions, Shell shell) {
-        this.decisions = decisions;
+    WayView(TraceNames names, ReadingObservations observations, Shell shell) {
         this.names = names;
+        this.observations = observations;
         this.shell = shell;
     }
 
-    String what(ItemEvent step) {
-        return decisions.what(step);
+    /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
+    String what(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        if (step.isKeptAtGate()) {
+            return shell.say("way.kept-at-gate");
+        }
+        if (index + 1 < way.size() && way.get(index + 1).refuses(step)) {
+            return shell.say("way.not-let-in");
+        }
+        if (index > 0 && step.refuses(way.get(index - 1))) {
+            return shell.say("way.sent-back");
+        }
+        String what = act(step.act(), step.leafIndex());
+        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? shell.say("way.of-unit", what) : what;
+    }
+
+    String what(UnitEvent step) {
+        return act(step.act(), step.leafIndex());
+    }
+
+    /** Other programs can write kinds of observations for which there are no words here. */
+    public String act(String act, long leaf) {
+        Optional<String> kind = act.equals(OBSERVE) ? observations.read(leaf) : Optional.empty();
+        return kind.map(code -> shell.text().has("observed." + code)
+                        ? shell.say("observed." + code)
+                        : shell.say("way.observed", code))
+                .orElseGet(() -> shell.say("act." + act));
     }
 
     /**

@@ -87,7 +87,7 @@ public class ApprovalsPage {
         String state = request.state().name().toLowerCase(Locale.ROOT);
         return new Row(
                 request.id(),
-                shell.say(request.textKey(), request.words()),
+                shell.asked(request),
                 request.askedByName(),
                 request.askedAt(),
                 state,

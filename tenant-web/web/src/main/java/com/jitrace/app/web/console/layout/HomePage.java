@@ -69,9 +69,8 @@ public class HomePage {
     private List<Todo> gather(SignedIn who) {
         List<Todo> all = new ArrayList<>();
         persons.waitingFor(who)
-                .forEach(request -> all.add(new Todo(
-                        shell.say("home.decide", shell.say(request.textKey(), request.words())),
-                        "/console/approvals.xhtml")));
+                .forEach(request ->
+                        all.add(new Todo(shell.say("home.decide", shell.asked(request)), "/console/approvals.xhtml")));
         long unread = isBrand() || isOperator() ? reports.waiting() : 0;
         if (unread > 0) {
             all.add(new Todo(shell.say("home.reports", unread), "/console/reports.xhtml"));

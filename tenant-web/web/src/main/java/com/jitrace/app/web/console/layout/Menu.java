@@ -51,7 +51,7 @@ final class Menu {
                         new Section("notices", "bell", "quality"));
             case CLERK ->
                 List.of(
-                        new Section("receive", "cam", "receive", "aside"),
+                        new Section("receive", "cam", "receive", "aside", "approvals"),
                         new Section("assemble", "tool", "assemble"),
                         TRACE,
                         TODAY);

@@ -2,7 +2,9 @@ package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
+import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
@@ -75,6 +77,20 @@ public class Shell {
 
     public String number(long count) {
         return text().number(count);
+    }
+
+    /** Items that a use case names as {@code 7F3KQ/11}, counted from 1. */
+    public String items(String names) {
+        return ItemNumbers.forPeople(names, text());
+    }
+
+    /** What a request asks for. The request to let a part in names it as programs do. */
+    public String asked(ApprovalRequest request) {
+        Object[] words = request.words();
+        if (request.kind().equals("receiving.override")) {
+            words[0] = items(request.subject());
+        }
+        return say(request.textKey(), words);
     }
 
     public String userName() {

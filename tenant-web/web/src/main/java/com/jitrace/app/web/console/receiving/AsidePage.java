@@ -7,6 +7,7 @@ import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.receiving.ListingAside;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.supply.receiving.PartHold;
+import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -85,11 +86,7 @@ public class AsidePage {
         PartHold.Target target = hold.target();
         return target.scope().equals(PartHold.LOT)
                 ? shell.say("trace.lot")
-                : shell.say(
-                        target.first() == target.last() ? "goods.named-item" : "goods.named-items",
-                        target.target(),
-                        target.first() + 1L,
-                        target.last() + 1L);
+                : new ItemNumbers(target.target(), target.first(), target.last()).in(shell.text());
     }
 
     public boolean mayLift(PartHold hold) {

@@ -167,15 +167,8 @@ public class ReceivePage {
         return new Answer(
                 scan.decision().name(),
                 sign(scan.decision()),
-                shell.say("receiving.decision." + scan.decision()),
-                Stream.concat(
-                                sentences(scan).stream(),
-                                findings.stream()
-                                        .map(one -> shell.say(
-                                                one.textKey(),
-                                                one.deviation().name(),
-                                                one.deviation().found(),
-                                                one.deviation().expected())))
+                word(scan),
+                Stream.concat(sentences(scan).stream(), findings.stream().map(one -> one.in(shell.text())))
                         .toList(),
                 title(product, scan.seen()));
     }
@@ -190,7 +183,8 @@ public class ReceivePage {
         unit.ownOf(scan.reasons())
                 .forEach(reason -> all.add(
                         shell.say((OF_UNITS.contains(reason) ? "receiving.unit." : "receiving.reason.") + reason)));
-        unit.troubles().forEach(some -> all.add(some.shown() + ": " + String.join(" ", reasons(some.reasons()))));
+        unit.troubles()
+                .forEach(some -> all.add(shell.items(some.shown()) + ": " + String.join(" ", reasons(some.reasons()))));
         return all;
     }
 
@@ -198,6 +192,12 @@ public class ReceivePage {
         return reasons.stream()
                 .map(reason -> shell.say("receiving.reason." + reason))
                 .toList();
+    }
+
+    /** A case that only waits for its sample is not called put aside. The script has the same logic. */
+    private String word(GateScan scan) {
+        boolean sample = scan.reasons().equals(List.of(Reason.SAMPLE_IN_UNIT));
+        return shell.say("receiving.decision." + (sample ? "SAMPLE_DUE" : scan.decision()));
     }
 
     private static String sign(Decision decision) {
@@ -224,7 +224,8 @@ public class ReceivePage {
 
     private Row row(DecidedScans.View view) {
         String when = shell.minute(view.scan().decidedAt());
-        String title = title(view.product(), view.scan().seen());
+        String seen = view.scan().seen();
+        String title = title(view.product(), view.scan().item().isPresent() ? shell.items(seen) : seen);
         if (view.scan().isGoodSample()) {
             return new Row(when, title, "SAMPLED", "?", shell.say("receiving.decision.SAMPLED"), "", "");
         }
@@ -234,7 +235,7 @@ public class ReceivePage {
                 title,
                 decision.name(),
                 sign(decision),
-                shell.say("receiving.decision." + decision),
+                word(view.scan()),
                 String.join(" ", sentences(view.scan())),
                 decision == Decision.ACCEPT || view.standing() == DecidedScans.Standing.REFUSED
                         ? shell.say("receiving.standing." + view.standing())
@@ -258,10 +259,12 @@ public class ReceivePage {
         for (Reason reason : OF_UNITS) {
             words = words.with("unit." + reason, raw("receiving.unit." + reason));
         }
-        for (String decision : List.of("ACCEPT", "QUARANTINE", "REJECT", "MEASURE", "SAMPLED")) {
+        for (String decision : List.of("ACCEPT", "QUARANTINE", "REJECT", "MEASURE", "SAMPLED", "SAMPLE_DUE")) {
             words = words.with("decision." + decision, raw("receiving.decision." + decision));
         }
-        return words.toString();
+        return words.with("item", raw("goods.named-item"))
+                .with("items", raw("goods.named-items"))
+                .toString();
     }
 
     /** The text with its placeholders unchanged, which the script replaces. */

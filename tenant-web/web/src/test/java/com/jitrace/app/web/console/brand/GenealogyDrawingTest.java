@@ -9,10 +9,10 @@ class GenealogyDrawingTest {
     @Test
     void aLabelIsCutToWhatTheBoxHolds() {
         assertThat(GenealogyDrawing.shortened("7F3KQ/12 Shaft")).isEqualTo("7F3KQ/12 Shaft");
-        assertThat(GenealogyDrawing.shortened("x".repeat(24))).hasSize(24);
-        assertThat(GenealogyDrawing.shortened("x".repeat(25))).isEqualTo("x".repeat(23) + "…");
-        assertThat(GenealogyDrawing.shortened("中".repeat(12))).isEqualTo("中".repeat(12));
-        assertThat(GenealogyDrawing.shortened("中".repeat(13))).isEqualTo("中".repeat(11) + "…");
+        assertThat(GenealogyDrawing.shortened("x".repeat(38))).hasSize(38);
+        assertThat(GenealogyDrawing.shortened("x".repeat(39))).isEqualTo("x".repeat(37) + "…");
+        assertThat(GenealogyDrawing.shortened("中".repeat(19))).isEqualTo("中".repeat(19));
+        assertThat(GenealogyDrawing.shortened("中".repeat(20))).isEqualTo("中".repeat(18) + "…");
     }
 
     @Test
