@@ -280,6 +280,9 @@ final class PartsWeek {
                 .isTold("came in: 9. Parts that stay at the gate: 1.");
         assertThat(row(clerk, seals.get(GateDay.TOO_THICK.getFirst())).getByTestId("to-letin"))
                 .isVisible();
+        maker.settle();
+        assertThat(admin.open("incoming").page().locator("main").innerText())
+                .doesNotContainPattern("Domaine du Moulin\\s*→\\s*Domaine du Moulin");
         clerk.click(row(clerk, seals.get(GateDay.MISMEASURED)).getByTestId("to-letin"))
                 .click("letin")
                 .isRefused("Write why");
@@ -386,6 +389,9 @@ final class PartsWeek {
         admin.fill("quality-closing", "Replaced").click("quality-close");
         until(supplier, "claim-state", "settled");
         supplier.follow(String.format("0 held, %,d recalled", SEALS));
+        supplier.follow("Do not ride").shown("week-recall-question");
+        assertThat(supplier.page().getByTestId("question")).containsText("recalls parts that you hold");
+        supplier.click("answer-HELD").isTold("The brand sees your answer");
     }
 
     private void audit(List<String> seals, String built) {

@@ -80,7 +80,7 @@ public class RecalledGoods {
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<Recalled> ofOthers() {
         OrganisationId self = user.required().organisation();
         return atHand(organisations.parties(self).stream()

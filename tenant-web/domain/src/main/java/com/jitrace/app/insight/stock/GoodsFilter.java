@@ -19,7 +19,7 @@ public record GoodsFilter(String text, String product, String holder, String pla
         CURRENT,
         ISSUED,
         STOCK,
-        /** On the way to this organisation. */
+        /** On the way to this organisation; not the parts that its gate keeps out by a shipment to itself. */
         INCOMING,
         WAY,
         LATE,
@@ -58,7 +58,7 @@ public record GoodsFilter(String text, String product, String holder, String pla
             case CURRENT -> Sql.of("status IN ('issued', 'released')");
             case ISSUED -> Sql.of("status = 'issued'");
             case STOCK -> Sql.of("status = 'released' AND addressee = ''");
-            case INCOMING -> Sql.of("addressee IN (?)", names.ownParties());
+            case INCOMING -> Sql.of("addressee IN (?) AND custodian <> addressee", names.ownParties());
             case WAY -> Sql.of("addressee <> ''");
             case LATE -> Sql.of("due BETWEEN 1 AND ?", now);
             case SOLD -> Sql.of("status = 'sold'");

@@ -24,6 +24,7 @@ public class AnsweringRecalls {
      * A recall of goods that the signed-in organisation has, or had when it answered.
      *
      * @param party its own party for that brand
+     * @param subject "" for a supplier, because a recall can name the items that its parts went into
      */
     public record HolderQuestion(
             String party,
@@ -59,13 +60,13 @@ public class AnsweringRecalls {
                 .findFirst();
     }
 
-    @Allowed(Role.DISTRIBUTOR)
+    @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<HolderQuestion> questions() {
         return parties().flatMap(party -> questions(party, id -> true).stream()).toList();
     }
 
     /** Stores or changes the answer; false when this organisation is not asked about such a recall. */
-    @Allowed(Role.DISTRIBUTOR)
+    @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
     public boolean answer(String party, long recall, RecallProgress.Answer answer) {
         Optional<Party> own = parties().filter(one -> one.id().equals(party)).findFirst();
         List<HolderQuestion> asked =
@@ -100,7 +101,8 @@ public class AnsweringRecalls {
                     one.effect().held().getOrDefault(party.id(), 0L),
                     reply.map(RecallProgress.Reply::items).orElse(0L));
             if (items > 0) {
-                all.add(new HolderQuestion(party.id(), one.id(), brand, one.subject(), one.notice(), items, reply));
+                String subject = user.required().has(Role.DISTRIBUTOR) ? one.subject() : "";
+                all.add(new HolderQuestion(party.id(), one.id(), brand, subject, one.notice(), items, reply));
             }
         }
         return all;

@@ -43,7 +43,7 @@ public final class PageAccess {
             Map.entry("/console/numbers.xhtml", GOODS),
             Map.entry("/console/units.xhtml", GOODS),
             Map.entry("/console/brands.xhtml", Set.of(Role.DISTRIBUTOR, Role.SUPPLIER)),
-            Map.entry("/console/questions.xhtml", Set.of(Role.DISTRIBUTOR)),
+            Map.entry("/console/questions.xhtml", Set.of(Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/deliveries.xhtml", SUPPLIERS),
             Map.entry("/console/products.xhtml", BRAND),
             Map.entry("/console/product.xhtml", BRAND),

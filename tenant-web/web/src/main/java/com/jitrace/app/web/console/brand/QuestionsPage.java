@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a distributor tell brands what it did with recalled goods. */
+/** Lets a distributor or supplier tell brands what it did with recalled goods. */
 @Named
 @RequestScoped
 public class QuestionsPage {

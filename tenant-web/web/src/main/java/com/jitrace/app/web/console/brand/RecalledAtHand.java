@@ -33,7 +33,8 @@ public class RecalledAtHand implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        if (!who.has(Role.DISTRIBUTOR) && !who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
+        boolean partner = who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER);
+        if (!partner && !who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
             return List.of();
         }
         Map<Notice, Integer> notices = new LinkedHashMap<>();
@@ -44,7 +45,7 @@ public class RecalledAtHand implements WorkWaiting {
         return notices.entrySet().stream()
                 .map(one -> new Todo(
                         sentence(one.getKey(), one.getValue()),
-                        who.has(Role.DISTRIBUTOR) ? "/console/questions.xhtml" : "/console/goods.xhtml",
+                        partner ? "/console/questions.xhtml" : "/console/goods.xhtml",
                         true))
                 .toList();
     }

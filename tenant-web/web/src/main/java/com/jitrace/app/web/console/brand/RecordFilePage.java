@@ -164,8 +164,13 @@ public class RecordFilePage {
                                 .limit(1)
                                 .flatMap(offer -> offer.part().specification().characteristics().stream())
                                 .map(one -> new SelectItem(
-                                        one.name() + (one.unit().isEmpty() ? "" : " [" + one.unit() + "]"))))
+                                        column(one.name(), one.unit()),
+                                        column(one.name(), Characteristic.asDrawn(one.unit())))))
                 .toList();
+    }
+
+    private static String column(String name, String unit) {
+        return unit.isEmpty() ? name : name + " [" + unit + "]";
     }
 
     /** A fault of a whole column is named once. */

@@ -213,6 +213,10 @@ public class TracePage {
                 .orElse(true);
     }
 
+    public boolean isTakenApart() {
+        return trace().stream().flatMap(found -> found.nodes().stream()).anyMatch(node -> !node.together());
+    }
+
     public String drawing() {
         List<GenealogyDrawing.Stop> stops = trace().map(Trace::nodes).orElse(List.of()).stream()
                 .map(node -> new GenealogyDrawing.Stop(

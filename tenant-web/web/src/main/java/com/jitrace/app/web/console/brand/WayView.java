@@ -39,11 +39,23 @@ public class WayView {
         if (index + 1 < way.size() && way.get(index + 1).refuses(step)) {
             return shell.say("way.not-let-in");
         }
-        if (index > 0 && step.refuses(way.get(index - 1))) {
+        if (isReturn(way, index)) {
             return shell.say("way.sent-back");
         }
         String what = act(step.act(), step.leafIndex());
         return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? shell.say("way.of-unit", what) : what;
+    }
+
+    /** Whether the step ships the item to the party from which it came. */
+    private static boolean isReturn(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        return step.act().equals("ship")
+                && way.subList(0, index).reversed().stream()
+                        .filter(before -> before.act().equals("ship") && !before.isKeptAtGate())
+                        .findFirst()
+                        .filter(before -> before.author().equals(step.toParty())
+                                && before.toParty().equals(step.author()))
+                        .isPresent();
     }
 
     String what(UnitEvent step) {

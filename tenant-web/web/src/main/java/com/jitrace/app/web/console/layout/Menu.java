@@ -48,7 +48,7 @@ final class Menu {
                         TODAY,
                         new Section("parts", "part", "supplies", "partrecords", "assemble", "trace", "brands"),
                         new Section("deliveries", "truck", "deliveries"),
-                        new Section("notices", "bell", "quality"));
+                        new Section("notices", "bell", "quality", "questions"));
             case CLERK ->
                 List.of(
                         new Section("receive", "cam", "receive", "aside", "approvals"),
