@@ -150,6 +150,11 @@ public class GateScan {
         return ref != null && !measured.isEmpty() && reasons().equals(List.of(Reason.IN_UNIT));
     }
 
+    /** Whether it is about a unit that only waits for its sample; pages do not call that put aside. */
+    public boolean awaitsSample() {
+        return reasons().equals(List.of(Reason.SAMPLE_IN_UNIT));
+    }
+
     GateDecision judged() {
         return new GateDecision(decision, reasons());
     }

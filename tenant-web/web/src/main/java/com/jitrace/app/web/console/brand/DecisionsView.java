@@ -71,6 +71,9 @@ public class DecisionsView {
         if (scan.decision() == Decision.ACCEPT && !scan.overrules().isEmpty()) {
             return shell.say("receiving.let-in-by-exception");
         }
+        if (scan.awaitsSample()) {
+            return shell.say("receiving.of-unit", shell.say("receiving.decision.SAMPLE_DUE"));
+        }
         return shell.say(
                 scan.unit().isPresent() ? "receiving.of-unit" : "receiving.of-part",
                 shell.say(scan.isGoodSample() ? "receiving.decision.SAMPLED" : "deliveries." + scan.decision()));

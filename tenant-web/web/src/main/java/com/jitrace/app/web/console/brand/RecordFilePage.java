@@ -129,9 +129,13 @@ public class RecordFilePage {
 
     /** The receipt of a committed file, or "". */
     public String receipt() {
-        return state().orElse(null) instanceof ImportingRecords.Receipt one
-                ? shell.say(isWritten(one) ? "part.file-written" : "part.file-receipt", one.done(), one.fileHash())
-                : "";
+        if (!(state().orElse(null) instanceof ImportingRecords.Receipt one)) {
+            return "";
+        }
+        // the job may have ended since the receipt was read
+        return isWritten(one) && importing.look(id()) instanceof ImportingRecords.Receipt last
+                ? shell.say("part.file-written", last.done(), last.fileHash())
+                : shell.say("part.file-receipt", one.done(), one.fileHash());
     }
 
     private boolean isWritten(ImportingRecords.Receipt receipt) {

@@ -194,10 +194,9 @@ public class ReceivePage {
                 .toList();
     }
 
-    /** A case that only waits for its sample is not called put aside. The script has the same logic. */
+    /** The script has the same logic. */
     private String word(GateScan scan) {
-        boolean sample = scan.reasons().equals(List.of(Reason.SAMPLE_IN_UNIT));
-        return shell.say("receiving.decision." + (sample ? "SAMPLE_DUE" : scan.decision()));
+        return shell.say("receiving.decision." + (scan.awaitsSample() ? "SAMPLE_DUE" : scan.decision()));
     }
 
     private static String sign(Decision decision) {
