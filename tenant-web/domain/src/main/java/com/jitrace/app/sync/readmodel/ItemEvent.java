@@ -169,7 +169,10 @@ public class ItemEvent {
         return act.equals("ship") && author.equals(toParty);
     }
 
-    /** Whether it ships back what the step before it received, in the same signed batch. A part of an opened unit came from its receiver. */
+    /**
+     * Whether it ships back what the step before it received, in the same signed batch. The earlier holder is the sender, or the author itself for a
+     * part that was {@link #isKeptAtGate kept at the gate}.
+     */
     public boolean refuses(ItemEvent before) {
         String batch = entry.substring(0, entry.indexOf(':') + 1);
         return act.equals("ship")
