@@ -15,6 +15,7 @@ const SNAPSHOT_EVERY_MILLIS = 20000;
 const TRY_AGAIN_MILLIS = 2000;
 const SCANS_AT_ONCE = 100;
 const ROWS = 30;
+const NUMBER = /^-?\d{1,15}(\.\d{1,15})?$/;
 const SIGNS = { ACCEPT: '✓', QUARANTINE: '!', REJECT: '✗', MEASURE: '?', SAMPLED: '?' };
 
 const main = document.querySelector('[data-gate]');
@@ -307,6 +308,7 @@ function start() {
       Object.assign(typed, { type: 'text', id: `value-${i}`, required: one.required, autocomplete: 'off', maxLength: 200 });
       label.htmlFor = typed.id;
       Object.assign(typed.dataset, { name: one.name, unit: one.unit, target: one.target });
+      typed.toggleAttribute('data-number', one.number);
       field.append(label, typed);
       return field;
     }));
@@ -325,10 +327,21 @@ function start() {
     if (code !== measure.dataset.code) show({ code: measure.dataset.code }, { decision: 'MEASURE', say: worded('live.measure-first', printed(code)) });
     if (!measure.contains(document.activeElement)) measure.querySelector('input').focus();
   };
+  // numbers come with a comma, a plus, or in the wide forms of a Chinese keyboard
+  const valueOf = typed => 'number' in typed.dataset
+    ? typed.value.normalize('NFKC').trim().replace(/^\+(?=\d)/, '').replace(/[,。]/, '.')
+    : typed.value.trim().replace(/^(-?\d+),(\d+)$/, '$1.$2');
   measure.addEventListener('submit', event => {
     event.preventDefault();
-    const measured = [...measure.querySelectorAll('input')].filter(typed => typed.value.trim())
-      .map(typed => ({ name: typed.dataset.name, value: typed.value.trim().replace(/^(-?[0-9]+),([0-9]+)$/, '$1.$2'), unit: typed.dataset.unit }));
+    const filled = [...measure.querySelectorAll('input')].filter(typed => typed.value.trim());
+    // a slip of the finger would stay with the part, and count against its supplier
+    const slip = filled.find(typed => 'number' in typed.dataset && !NUMBER.test(valueOf(typed)));
+    if (slip) {
+      show({ code: measure.dataset.code }, { decision: 'MEASURE', say: worded('live.no-number', slip.value.trim(), slip.dataset.name) });
+      slip.focus();
+      return slip.select();
+    }
+    const measured = filled.map(typed => ({ name: typed.dataset.name, value: valueOf(typed), unit: typed.dataset.unit }));
     measure.hidden = true;
     input.focus();
     judge(measure.dataset.code, measured);

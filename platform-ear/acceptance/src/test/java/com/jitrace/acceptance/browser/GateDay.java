@@ -33,7 +33,11 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
         clerk.shown("week-measure-first");
         page.keyboard().press("Enter");
         GateDesk.answered(page, "QUARANTINE", "the gate measured 25.00 mm");
-        measured(seals.get(22), "ACCEPT");
+        scan(seals.get(22), "MEASURE", "");
+        page.keyboard().type("2,5o\n");
+        GateDesk.answered(page, "MEASURE", "“2,5o” is not a number");
+        page.keyboard().type("２，５１\n");
+        GateDesk.answered(page, "ACCEPT", seals.get(22));
         page.getByTestId("no-code").focus();
         scan(seals.get(MISMEASURED), "QUARANTINE", "the gate measured 25.00 mm");
         inARow(page);
@@ -44,6 +48,10 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
         scan(cases.getFirst(), "QUARANTINE", "Parts still to measure: 1");
         assertThat(page.getByTestId("answer").locator("h2")).hasText("Measure a sample");
         assertThat(page.getByTestId("count-QUARANTINE")).hasText("0");
+        assertThat(clerk.open("aside").click("to-open").page().getByTestId("open-how"))
+                .containsText("A sample was due");
+        clerk.shown("week-open-case").page().keyboard().press("Escape");
+        atRamp(clerk);
         measured(seals.get(3), "SAMPLED");
         scan(cases.getFirst(), "ACCEPT", "Parts in this unit: 10");
         GateDesk.answered(page, "ACCEPT", "Piston seal");

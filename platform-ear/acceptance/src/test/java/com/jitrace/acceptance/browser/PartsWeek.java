@@ -68,7 +68,7 @@ final class PartsWeek {
             new GateDay(clerk, seals, cases).run();
             decide(supplier, seals);
             String[] built = build();
-            complain(supplier);
+            complain(supplier, built);
             audit(seals, built[2]);
         }
         System.out.println("week: " + (Desk.clicks() - clicks) + " clicks");
@@ -351,10 +351,18 @@ final class PartsWeek {
         return item;
     }
 
-    private void complain(Desk supplier) {
-        admin.open("quality")
-                .fill("quality-of", LOT)
-                .fill("quality-words", "A brake leaks")
+    private void complain(Desk supplier, String[] built) {
+        try (Desk buyer = Desk.stranger(site, browser, "/01/" + built[1] + "/21/" + built[2])) {
+            buyer.click("report-problem")
+                    .click("kind-FAULTY")
+                    .click("next")
+                    .fill("details", "It leaks")
+                    .click("send");
+        }
+        admin.open("reports").click("report").click("report-trace").click("trace-lot");
+        assertThat(admin.shown("week-trace-lot").click("trace-notice").page().getByTestId("quality-of"))
+                .hasValue(LOT);
+        admin.fill("quality-words", "A brake leaks")
                 .fill("quality-remedy", "Find the cause")
                 .choose("quality-severity", "CRITICAL")
                 .click("quality-give")

@@ -35,6 +35,8 @@ public enum Obstacle {
     INCOMPLETE,
     /** They were made at the assembly bench and are not checked yet. */
     UNCHECKED,
+    /** They were made at the assembly bench and contain held or recalled parts. */
+    BLOCKED_PARTS,
     /** Only some items of a unit are named. */
     TORN;
 

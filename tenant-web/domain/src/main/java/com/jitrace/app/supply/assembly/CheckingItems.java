@@ -81,7 +81,11 @@ public class CheckingItems {
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");
         }
-        return obstacle == Obstacle.INCOMPLETE ? Optional.of("assembly.check-incomplete") : Optional.empty();
+        return switch (obstacle) {
+            case INCOMPLETE -> Optional.of("assembly.check-incomplete");
+            case BLOCKED_PARTS -> Optional.of("assembly.check-blocked");
+            default -> Optional.empty();
+        };
     }
 
     /** Oldest first. */

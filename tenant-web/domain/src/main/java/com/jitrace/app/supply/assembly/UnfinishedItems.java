@@ -11,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,8 +19,8 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
- * Finds items whose assembly has begun and is not complete or not checked. An item is complete by the bill that was in force at its last assembly,
- * or by a later one, so a new bill stops no finished goods.
+ * Finds items whose assembly has begun and that are not complete, not checked, or contain blocked parts. An item is complete by the bill that was
+ * in force at its last assembly, or by a later one, so a new bill stops no finished goods.
  */
 @ApplicationScoped
 public class UnfinishedItems implements UnfinishedGoods {
@@ -30,9 +31,12 @@ public class UnfinishedItems implements UnfinishedGoods {
         UNION ALL
         SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED), l.product_id, s.qty, 0 FROM rm_stock s JOIN rm_lot l ON l.id = s.lot
         WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?""";
-    private static final String UNCHECKED = """
-        SELECT item_index FROM bench_step WHERE ref = ? AND item_index BETWEEN ? AND ? AND step <> 'SCRAPPED'
-        GROUP BY item_index HAVING SUM(step = 'MADE') > 0 AND MAX(IF(step = 'CHECKED', id, 0)) < MAX(id)""";
+    private static final String MADE = """
+        SELECT item_index, MAX(IF(step = 'CHECKED', id, 0)) = MAX(id) FROM bench_step
+        WHERE ref = ? AND item_index BETWEEN ? AND ? AND step <> 'SCRAPPED'
+        GROUP BY item_index HAVING SUM(step = 'MADE') > 0""";
+
+    private record Made(int item, boolean checked) {}
 
     private record Inside(int item, String product, long pieces, long at) {}
 
@@ -55,15 +59,27 @@ public class UnfinishedItems implements UnfinishedGoods {
         if (bills.isEmpty()) {
             return Map.of();
         }
-        Map<Integer, Obstacle> found = new TreeMap<>();
-        Sql.of(UNCHECKED, ref, items.first(), items.last())
-                .list(session, row -> row.getInt(1))
-                .forEach(index -> found.put(index, Obstacle.UNCHECKED));
+        Map<Integer, Obstacle> found = ofMadeItems(session, ref, items);
         List<Integer> incomplete = incomplete(session, bills, ref, items);
         if (!incomplete.isEmpty() && act.equals("ship") && isBuiltByPartners(session, product)) {
-            incomplete.forEach(found::remove);
+            incomplete.forEach(index -> found.remove(index, Obstacle.UNCHECKED));
         } else {
             incomplete.forEach(index -> found.put(index, Obstacle.INCOMPLETE));
+        }
+        return found;
+    }
+
+    private Map<Integer, Obstacle> ofMadeItems(Session session, String ref, Run.Span items) {
+        List<Made> made = Sql.of(MADE, ref, items.first(), items.last())
+                .list(session, row -> new Made(row.getInt(1), row.getBoolean(2)));
+        BitSet blocked = made.isEmpty() ? new BitSet() : new BlockedContents(session, model).among(ref, items);
+        Map<Integer, Obstacle> found = new TreeMap<>();
+        for (Made one : made) {
+            if (blocked.get(one.item())) {
+                found.put(one.item(), Obstacle.BLOCKED_PARTS);
+            } else if (!one.checked()) {
+                found.put(one.item(), Obstacle.UNCHECKED);
+            }
         }
         return found;
     }

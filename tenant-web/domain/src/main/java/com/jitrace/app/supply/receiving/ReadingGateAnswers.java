@@ -15,12 +15,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** Shows a supplier what its customers' gates decided about the parts whose codes it drew. Clerks' names and remarks stay there. */
 @ApplicationScoped
 @Allowed(Role.SUPPLIER)
 public class ReadingGateAnswers {
     private static final int DAYS_MAX = 90;
+
+    /** They say what to scan next, and nothing about the part. */
+    private static final Set<Reason> FOR_THE_CLERK = Set.of(Reason.IN_UNIT, Reason.SAMPLE_IN_UNIT);
 
     /** Parts that only wait for the clerk are left out. */
     private static final String DECISIONS = """
@@ -85,7 +89,9 @@ public class ReadingGateAnswers {
                                 row.getString(2),
                                 GateDecision.because(GateScan.reasons(row.getString(4)))
                                         .decision(),
-                                GateScan.reasons(row.getString(4)),
+                                GateScan.reasons(row.getString(4)).stream()
+                                        .filter(reason -> !FOR_THE_CLERK.contains(reason))
+                                        .toList(),
                                 Finding.read(row.getString(3)),
                                 row.getInt(5),
                                 new Run.Span(row.getInt(6), row.getInt(7)),

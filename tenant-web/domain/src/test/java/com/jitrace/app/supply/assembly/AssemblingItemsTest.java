@@ -5,17 +5,28 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.capture.Lots;
 import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.receiving.PartHold;
 import com.jitrace.app.supply.receiving.Sampling;
 import com.jitrace.app.testing.TestWorks;
+import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Stock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AssemblingItemsTest {
@@ -25,11 +36,8 @@ class AssemblingItemsTest {
 
     @Test
     void anItemIsMadeBuiltFromASuppliersLotAndCheckedBeforeItLeaves() {
-        works.register(0, 5, "L-7", GOOD);
-        String label = works.pack(0, 5, 6).getFirst();
-        works.ship(0, 5);
-        works.scan(works.gate(Sampling.NOTHING), label);
-        works.clerk(HoldingParts.class, it -> it.hold(PartHold.Target.ofItems(works.ref, 0, 0), "suspect"));
+        stockSeals();
+        hold(PartHold.Target.ofItems(works.ref, 0, 0));
         bill(2);
         works.settle();
         assertThat(check(0)).containsExactly("assembly.check-not-built");
@@ -56,6 +64,90 @@ class AssemblingItemsTest {
                 .isEqualTo("torn");
     }
 
+    @Test
+    void anItemStaysWhileAPartInItIsHeld() {
+        stockSeals();
+        bill(2);
+        works.settle();
+        IntStream.range(0, 3).forEach(index -> assertThat(build(index, 2)).isEmpty());
+        works.settle();
+        assertThat(check(0)).isEmpty();
+        String hold = hold(PartHold.Target.ofItems(works.ref, 1, 2));
+
+        assertThat(ship(0)).as("checked before the hold").containsExactly("capture.blocked-parts");
+        assertThat(check(1)).containsExactly("assembly.check-blocked");
+        assertThat(check(2)).as("its seals are not held").isEmpty();
+        assertThat(ship(2)).isEmpty();
+
+        assertThat(asSecond(() -> works.application.the(HoldingParts.class).lift(hold)))
+                .isTrue();
+        assertThat(ship(0)).isEmpty();
+        assertThat(check(1)).isEmpty();
+    }
+
+    @Test
+    void aRecalledPartStopsTheItemTwoLevelsAboveUntilThatIsRecalledToo() {
+        stockSeals();
+        bill(2);
+        String bicycle = works.maker.product("Bicycle");
+        String batch = works.maker.codes(bicycle, 1);
+        String code = works.codes(batch, 1).getFirst();
+        works.admin(DesigningProducts.class, it -> it.save(bicycle, List.of(new Bill.Line(brake, 1, Tracing.PIECE))));
+        works.settle();
+        assertThat(build(0, 2)).isEmpty();
+        works.settle();
+        AssemblingItems.Scanned bench = new AssemblingItems.Scanned(code, List.of(brakes.getFirst()), List.of());
+        works.recorded(works.clerk(AssemblingItems.class, it -> it.assemble(bench, true, PLACE)));
+        assertThat(check(code)).isEmpty();
+
+        recall(works.ref);
+        assertThat(ship(code)).containsExactly("capture.blocked-parts");
+        recall(batch);
+        assertThat(ship(code)).isEmpty();
+    }
+
+    @Test
+    void aHeldLotOfCountedPiecesStopsTheItem() {
+        String bolt = works.maker.product("Bolt");
+        works.admin(DesigningProducts.class, it -> it.save(brake, List.of(new Bill.Line(bolt, 2, Tracing.LOT))));
+        works.settle();
+        AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(Stock.Flow.IN, 10, Optional.empty());
+        works.recorded(works.clerk(AssemblingItems.class, it -> it.count(bolt, "L-7", made, PLACE)));
+        assertThat(build(0, 2)).isEmpty();
+        works.settle();
+        assertThat(check(0)).isEmpty();
+        Lots lots = works.application.the(Lots.class);
+
+        hold(PartHold.Target.ofLot(
+                works.read(session -> lots.labelled(session, "L-7")).getFirst().id()));
+
+        assertThat(ship(0)).containsExactly("capture.blocked-parts");
+    }
+
+    private void stockSeals() {
+        works.register(0, 5, "L-7", GOOD);
+        String label = works.pack(0, 5, 6).getFirst();
+        works.ship(0, 5);
+        works.scan(works.gate(Sampling.NOTHING), label);
+    }
+
+    private String hold(PartHold.Target target) {
+        return works.clerk(HoldingParts.class, it -> it.hold(target, "suspect")).orElseThrow();
+    }
+
+    private void recall(String batch) {
+        Recalling.Asked asked = (Recalling.Asked) works.admin(
+                Recalling.class, it -> it.ask(new Scope.OfBatch(batch), new RecallNotice("It leaks", "Do not ride")));
+        asSecond(() -> works.application.the(TwoPersons.class).decide(asked.approvalId(), true));
+        works.settle();
+    }
+
+    private <T> T asSecond(Supplier<T> work) {
+        return works.application.as(
+                new SignedIn("2".repeat(32), works.maker.id().value(), "Second", "Brakes", Set.of(Role.BRAND_ADMIN)),
+                work);
+    }
+
     private void bill(int seals) {
         works.admin(
                 DesigningProducts.class, it -> it.save(brake, List.of(new Bill.Line(works.seal, seals, Tracing.LOT))));
@@ -71,14 +163,22 @@ class AssemblingItemsTest {
     }
 
     private List<String> check(int index) {
-        return works.clerk(CheckingItems.class, it -> it.release(List.of(brakes.get(index)), "")).stream()
+        return check(brakes.get(index));
+    }
+
+    private List<String> check(String code) {
+        return works.clerk(CheckingItems.class, it -> it.release(List.of(code), "")).stream()
                 .map(Recorded.Trouble::code)
                 .toList();
     }
 
     private List<String> ship(int index) {
-        return faults(works.admin(
-                MovingItems.class, it -> it.ship(Selection.Codes.of(brakes.get(index)), works.supplierParty, PLACE)));
+        return ship(brakes.get(index));
+    }
+
+    private List<String> ship(String code) {
+        return faults(
+                works.admin(MovingItems.class, it -> it.ship(Selection.Codes.of(code), works.supplierParty, PLACE)));
     }
 
     private static List<String> faults(Recorded recorded) {

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -200,6 +201,11 @@ class ScanningPartsTest {
         WORKS.measure(gate, 33, GOOD);
         assertThat(WORKS.scan(gate, cases.getFirst())).isEqualTo("ACCEPT");
         WORKS.measure(gate, 41, THICK);
+        assertThat(WORKS.supplier(ReadingGateAnswers.class, ReadingGateAnswers::newest))
+                .filteredOn(answer -> answer.among().equals(new Run.Span(41, 41)))
+                .as("the supplier is not told what to scan")
+                .flatExtracting(ReadingGateAnswers.GateAnswer::reasons)
+                .containsExactly(Reason.OUT_OF_TOLERANCE);
         WORKS.measure(gate, 42, GOOD);
         assertThat(WORKS.scan(gate, cases.get(1))).isEqualTo(TOO_THICK);
         String second = lying(cases.get(1)).goods();

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.Measured;
+import com.jitrace.app.supply.part.NominalValue;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.Reason;
@@ -132,6 +133,7 @@ final class ScanJson {
                 .add("name", one.name())
                 .add("unit", one.unit())
                 .add("target", one.target().shown())
+                .add("number", one.target() instanceof NominalValue.Number)
                 .add("required", one.required());
     }
 

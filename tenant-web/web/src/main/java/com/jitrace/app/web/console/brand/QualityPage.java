@@ -32,7 +32,7 @@ public class QualityPage {
     private SendingClaims claims;
 
     private boolean sent = true;
-    private String of = "";
+    private @Nullable String of;
     private String words = "";
     private String remedy = "";
     private String severity = "";
@@ -97,7 +97,7 @@ public class QualityPage {
             return shell.refuse(shell.say(
                     "quality.words", FaultDescription.WORDS_CHARACTERS_MAX, FaultDescription.REMEDY_CHARACTERS_MAX));
         }
-        GivingNotices.Outcome outcome = giving.give(of, finding);
+        GivingNotices.Outcome outcome = giving.give(getOf(), finding);
         if (outcome instanceof GivingNotices.NotGiven not) {
             return shell.refuse(shell.say(not.code(), not.argument()));
         }
@@ -108,8 +108,9 @@ public class QualityPage {
         return shell.go("quality", told ? "quality.done-sent" : "quality.done", given.items());
     }
 
+    /** A trace names the goods in its link. */
     public String getOf() {
-        return of;
+        return of == null ? shell.parameter("about") : of;
     }
 
     public void setOf(@Nullable String of) {

@@ -32,7 +32,7 @@ public class ReachLines {
                 .forEach((status, items) -> lines.add(new Line(
                         "– " + shell.say(status.equals(ItemState.RELEASED) ? "status.in-market" : "status." + status),
                         items)));
-        lines.add(new Line(shell.say("trace.on-the-way"), known.onTheWay()));
+        lines.add(new Line(shell.say("trace.reach.on-the-way"), known.onTheWay()));
         new TreeMap<>(known.held())
                 .forEach((party, items) ->
                         lines.add(new Line(shell.say("trace.reach.held", names.party(party)), items)));

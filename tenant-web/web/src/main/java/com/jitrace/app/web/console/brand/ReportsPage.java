@@ -72,6 +72,11 @@ public class ReportsPage {
         return user.who().map(who -> !who.has(Role.AUDITOR)).orElse(false);
     }
 
+    /** Whether the user can trace the reported item; operators cannot. */
+    public boolean isTracing() {
+        return Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(user.required()::has);
+    }
+
     public Row one() {
         return row(chosen().orElseThrow());
     }

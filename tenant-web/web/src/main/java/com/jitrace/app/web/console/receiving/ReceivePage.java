@@ -47,6 +47,7 @@ public class ReceivePage {
             "live.failed",
             "live.no-camera",
             "live.measure-first",
+            "live.no-number",
             "live.sample-good",
             "live.to-measure",
             "errand.MEASURE",
