@@ -22,10 +22,14 @@
   <build>
     <finalName>chain-ejb</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
       <!-- half of these tests wait for processes, the other half computes -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><forkCount>2</forkCount></configuration>
+        <configuration><forkCount>3</forkCount><runOrder>alphabetical</runOrder></configuration>
       </plugin>
       <!-- target/chain.jar: the same classes with a Class-Path to target/lib, so that a node runs without a server -->
       <plugin>

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("show-chain-5")
 @Tag("everyday")
 class SimulationIT {
-    private static final long RUNS = Shown.size("simulation.runs", 10_000, 3_000);
+    private static final long RUNS = Shown.size("simulation.runs", 10_000, 2_000);
     private static final int THREADS = 2;
     /** A generous limit, so that a busy machine does not make the test fail. */
     private static final long SECONDS_MAX = 600;

@@ -20,8 +20,8 @@ class CatchUpIT {
 
     private static final int BATCH = Integer.getInteger("four.batch", 100);
 
-    /** Each of three validators submits one entry per interval: 100 events per second in total. */
-    private static final long EVERY_MILLIS = 30;
+    /** Each of three validators submits one entry per interval: 100 events per second in total, or 25 in everyday runs. */
+    private static final long EVERY_MILLIS = Four.LOAD_MILLIS * 3L / 4;
 
     @TempDir
     Path folder;

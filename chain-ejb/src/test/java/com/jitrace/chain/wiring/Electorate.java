@@ -6,6 +6,7 @@ import com.jitrace.chain.adapter.segment.SegmentBlocks;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.cli.Main;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -171,15 +172,7 @@ final class Electorate {
     /** The output of the command. */
     static String verify(Path home) throws IOException, InterruptedException {
         Path out = home.resolve("verify.out");
-        Process verify = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        "com.jitrace.chain.cli.Main",
-                        "verify",
-                        home.toString())
+        Process verify = ChildJvm.of(Main.class, List.of("verify", home.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
                 .start();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Typical machine failures hit one of four processes under load. The others must go on, nothing acknowledged may be lost, and a node that cannot be
  * sure about its data must halt.
  */
+@Tag("show-four-faults")
 @Timeout(600)
 class FaultsIT {
-    private static final long EVERY_MILLIS = 40;
     /** Only detects a network that does not recover at all; the actual time is printed. */
     private static final long GOES_ON_MILLIS_MAX = 180_000;
 
@@ -50,7 +51,7 @@ class FaultsIT {
 
     @Test
     void aStoppedProcessIsMissedByNobodyAndComesBack() throws Exception {
-        try (Four four = new Four(folder, 4, EVERY_MILLIS)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();
             four.nextFinal();
             for (Four.Member member : four.members) {
@@ -66,7 +67,7 @@ class FaultsIT {
 
     @Test
     void partitionsHoldNobodyUpWhoHasAQuorumAndSplitNothing() throws Exception {
-        try (Four four = new Four(folder, 4, EVERY_MILLIS);
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS);
                 Wall wall = new Wall(four)) {
             four.startAll();
             four.nextFinal();
@@ -97,7 +98,7 @@ class FaultsIT {
 
     @Test
     void aClockOneHourAheadHoldsNobodyUp() throws Exception {
-        try (Four four = new Four(folder, 4, EVERY_MILLIS)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             Four.Member early = four.members.get(2);
             early.clockAheadMillis = HOUR_MILLIS;
             early.quiet = true; // its own batches would be expired already
@@ -121,7 +122,7 @@ class FaultsIT {
 
     @Test
     void aFullDiskEndsInDoubtAndIsOverWhenThereIsRoom() throws Exception {
-        try (Four four = new Four(folder, 4, EVERY_MILLIS)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             Four.Member full = four.members.get(3);
             try (SmallDisk disk = new SmallDisk(full)) {
                 four.startAll();
@@ -143,7 +144,7 @@ class FaultsIT {
 
     @Test
     void anOlderImageOfADiskIsNoticedBeforeItCanSignOtherwise() throws Exception {
-        try (Four four = new Four(folder, 4, EVERY_MILLIS)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();
             four.nextFinal();
             Four.Member member = four.members.get(1);
@@ -185,7 +186,7 @@ class FaultsIT {
     @Test
     void damagedFilesAreNoticedOrMadeAgainAndNeverVotedOn() throws Exception {
         Random random = new Random(20261129);
-        try (Four four = new Four(folder, 4, EVERY_MILLIS)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();
             four.nextFinal();
             int halts = 0;

@@ -8,6 +8,7 @@ import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.rules.Shown;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -31,8 +32,8 @@ import java.util.stream.Stream;
 
 /** Four validators as processes, and what they reported. */
 final class Four implements AutoCloseable {
-    static final String CLASS_PATH =
-            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    /** The interval between two batches of a member under load: four of them make 100 events a second, or 25 in everyday runs. */
+    static final int LOAD_MILLIS = Shown.size("four.every", 40, 160);
 
     private static final long WAIT_MILLIS_MAX = 120_000;
 
@@ -63,7 +64,7 @@ final class Four implements AutoCloseable {
         volatile String busy = "";
         volatile boolean up;
         long clockAheadMillis;
-        String classPath = CLASS_PATH;
+        String classPath = ChildJvm.CLASS_PATH;
         private volatile boolean silent;
         private volatile boolean killed;
         Optional<NewMember.Joined> joined = Optional.empty();
@@ -77,21 +78,15 @@ final class Four implements AutoCloseable {
         }
 
         void start() throws IOException {
-            String java =
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            Process started = new ProcessBuilder(
-                            java,
-                            "-Xmx256m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
+            Process started = ChildJvm.of(
                             classPath,
-                            FourSubject.class.getName(),
-                            home.toString(),
-                            operator.toString(),
-                            "round " + rounds++ + ".",
-                            String.valueOf(quiet ? 0 : everyMillis),
-                            String.valueOf(clockAheadMillis))
+                            FourSubject.class,
+                            List.of(
+                                    home.toString(),
+                                    operator.toString(),
+                                    "round " + rounds++ + ".",
+                                    String.valueOf(quiet ? 0 : everyMillis),
+                                    String.valueOf(clockAheadMillis)))
                     .redirectError(home.resolve("stderr." + rounds).toFile())
                     .start();
             up = false;

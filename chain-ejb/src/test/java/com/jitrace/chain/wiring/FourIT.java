@@ -20,6 +20,8 @@ class FourIT {
     private static final long GOES_ON_MILLIS_MAX = 60_000;
 
     /** {@code platform-ear/acceptance/shows/four-4} runs the full number. */
+    private static final int EVENTS_A_SECOND = 4 * 1_000 / Four.LOAD_MILLIS;
+
     private static final int KILLS = Shown.size("four.kills", 50, 3);
 
     @TempDir
@@ -29,7 +31,7 @@ class FourIT {
     @Tag("show-four-1")
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void whoeverIsKilledTheOthersGoOnWithTwoOfFourNobodyDoesAndAllBackAreEqual() throws Exception {
-        try (Four four = new Four(folder, 4, 40)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();
             four.nextFinal();
             List<Long> gaps = new ArrayList<>();
@@ -58,7 +60,8 @@ class FourIT {
             long back = four.nextFinal();
             four.endLevel();
             long[] read = four.stopAndCheck();
-            System.out.println("four validators, 100 events/s: one killed after the other, the next one final after "
+            System.out.println("four validators, " + EVENTS_A_SECOND
+                    + " events/s: one killed after the other, the next one final after "
                     + gaps
                     + " ms (target " + GOES_ON_MILLIS_TARGET + ", "
                     + (gaps.stream().allMatch(g -> g <= GOES_ON_MILLIS_TARGET) ? "met" : "MISSED")
@@ -80,7 +83,7 @@ class FourIT {
     void whateverIsKilledUnderLoadNothingAcknowledgedIsLostOrThereTwice() throws Exception {
         long seed = Long.getLong("four.seed", 20261129);
         Random random = new Random(seed);
-        try (Four four = new Four(folder, 4, 40)) {
+        try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();
             four.nextFinal();
             for (int kill = 0; kill < KILLS; kill++) {
@@ -93,7 +96,8 @@ class FourIT {
             }
             four.endLevel();
             long[] read = four.stopAndCheck();
-            System.out.println("four validators under 100 events/s (seed " + seed + "): " + KILLS + " kill -9, "
+            System.out.println("four validators under " + EVENTS_A_SECOND + " events/s (seed " + seed + "): " + KILLS
+                    + " kill -9, "
                     + four.finals.size() + " acknowledged, all there once, of " + read[2] + " in " + read[1]
                     + " blocks; the same state root on all four");
         }

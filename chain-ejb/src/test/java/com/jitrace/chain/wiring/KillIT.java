@@ -22,6 +22,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -119,17 +120,7 @@ class KillIT {
 
     /** @param afterLines kills the process after this many acknowledgements; if 0, {@code afterMillis} after its start instead */
     private void runAndKill(int round, int afterLines, int afterMillis) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        Process process = new ProcessBuilder(
-                        java,
-                        "-Xmx512m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        classPath,
-                        KillSubject.class.getName(),
-                        home.toString(),
-                        String.valueOf(round))
+        Process process = ChildJvm.of(KillSubject.class, List.of(home.toString(), String.valueOf(round)))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         if (afterLines == 0) {

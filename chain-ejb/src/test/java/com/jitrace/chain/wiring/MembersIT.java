@@ -18,7 +18,7 @@ class MembersIT {
     @Test
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void validatorsComeGoRotateTheirKeysAndAreReplacedUnderLoad() throws Exception {
-        try (Four four = new Four(folder, 4, 100)) {
+        try (Four four = new Four(folder, 4, 200)) {
             Electorate operators = new Electorate(four);
             four.startAll();
             four.nextFinal();

@@ -32,7 +32,7 @@ class RollingUpgrade {
                 } else {
                     member.kill();
                 }
-                member.classPath = Four.CLASS_PATH;
+                member.classPath = ChildJvm.CLASS_PATH;
                 member.start();
                 Four.await(member.home + " is up", () -> member.up);
                 long height = member.head().height();

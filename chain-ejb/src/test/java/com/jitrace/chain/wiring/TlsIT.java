@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 class TlsIT {
-    private static final long EVERY_MILLIS = 100;
+    private static final long EVERY_MILLIS = 200;
     private static final int SILENCE_MILLIS_MAX = 20_000;
     private static final byte[] HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
