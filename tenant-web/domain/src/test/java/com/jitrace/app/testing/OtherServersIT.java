@@ -66,6 +66,7 @@ class OtherServersIT {
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         "-Xmx1g",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-Djava.awt.headless=true",
                         "-Djitrace.root=" + ROOT,
                         "-cp",

@@ -39,7 +39,7 @@ import java.util.random.RandomGenerator;
 @ApplicationScoped
 class Provided {
     static final String OPERATOR_LOGIN = "operator@test";
-    private static final Path FOLDER = Path.of("target/files").toAbsolutePath();
+    private static final Path FOLDER = TestApplication.FOLDER.resolve("files");
 
     private final ManualClock clock = new ManualClock();
     private final TestChain chain = new TestChain(clock);

@@ -19,6 +19,7 @@ import jakarta.inject.Singleton;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * threads: {@link #settle()} does their work.
  */
 public final class TestApplication {
+    /** For the database and the files; the build runs tests in two processes and gives each its own. */
+    static final Path FOLDER =
+            Path.of("target", System.getProperty("jitrace.test.fork", "")).toAbsolutePath();
+
     private static final int ROUNDS_MAX = 100;
     private static @Nullable TestApplication running;
 

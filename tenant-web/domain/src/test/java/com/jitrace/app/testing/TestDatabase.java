@@ -52,6 +52,9 @@ final class TestDatabase {
         folder = DataFolder.open(home(), line -> {});
         server = start(folder);
         try {
+            if (server instanceof EmbeddedDatabase) {
+                spareTheDisk();
+            }
             dropOrganisations();
             pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                     .connectionPoolConfiguration(settings -> settings.maxSize(CONNECTIONS_MAX)
@@ -82,7 +85,7 @@ final class TestDatabase {
     }
 
     private static Path home() {
-        Path beside = Path.of("target/database").toAbsolutePath();
+        Path beside = TestApplication.FOLDER.resolve("database");
         try {
             return beside.toString().length() <= PATH_CHARACTERS_MAX ? beside : Files.createTempDirectory("jitrace");
         } catch (IOException e) {
@@ -90,11 +93,23 @@ final class TestDatabase {
         }
     }
 
+    private Connection asAdministrator() throws SQLException {
+        return DriverManager.getConnection(
+                server.url() + "?" + server.options(),
+                server.administrator().user(),
+                server.administrator().password());
+    }
+
+    /** Each organisation has about ninety tables, and no test here cuts the power. */
+    private void spareTheDisk() throws SQLException {
+        try (Connection connection = asAdministrator();
+                Statement statement = connection.createStatement()) {
+            statement.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 0, innodb_file_per_table = 0, sync_frm = 0");
+        }
+    }
+
     private void dropOrganisations() throws SQLException {
-        try (Connection connection = DriverManager.getConnection(
-                        server.url() + "?" + server.options(),
-                        server.administrator().user(),
-                        server.administrator().password());
+        try (Connection connection = asAdministrator();
                 Statement statement = connection.createStatement()) {
             List<String> known = new ArrayList<>();
             try (ResultSet rows = statement.executeQuery("SELECT schema_name FROM information_schema.schemata"

@@ -8,6 +8,7 @@ import com.jitrace.app.governance.Admission;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.TestAccounts;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -15,7 +16,6 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -142,7 +142,7 @@ public final class TestOrganisation {
         return people.computeIfAbsent(role, wanted -> {
             Accounts accounts = application.the(Accounts.class);
             String login = wanted == Role.OPERATOR ? Provided.OPERATOR_LOGIN : wanted + "@" + id;
-            accounts.open(id, login, wanted + " of " + name, "a password of a test", Set.of(wanted));
+            TestAccounts.open(accounts, id, login, wanted + " of " + name, wanted);
             return accounts.byLogin(login).orElseThrow();
         });
     }

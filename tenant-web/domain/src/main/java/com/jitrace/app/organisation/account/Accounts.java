@@ -65,7 +65,10 @@ public class Accounts {
     /** Opens an organisation's first account, which can invite others; false when the sign-in name is taken. */
     public boolean open(
             OrganisationId organisation, String login, String displayName, String password, Set<Role> roles) {
-        String hash = Passwords.hash(password, chance);
+        return openWithHash(organisation, login, displayName, Passwords.hash(password, chance), roles);
+    }
+
+    boolean openWithHash(OrganisationId organisation, String login, String displayName, String hash, Set<Role> roles) {
         return databases.control(session -> {
             if (byLogin(session, login).isPresent()) {
                 return false;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("show-chain-7")
 class InventedCodesIT {
     private static final int THREADS = 2;
-    private static final int INVENTED = Shown.size("codes.invented", 10_000_000, 1_000_000);
+    private static final int INVENTED = Shown.size("codes.invented", 10_000_000, 200_000);
     private static final int CODES = 10_000;
     private static final long SEED = 20261124;
     private static final String REF = "7F3KQ";

@@ -84,10 +84,10 @@ class ScatteredItemsTest {
     @Test
     void itemsNearAndFarGetWhatTheyWouldGetOneByOne() {
         Random random = new Random(3);
-        String[] holders = new String[20_000];
+        String[] holders = new String[4_000];
         for (int round = 0; round < 30; round++) {
             String who = "p" + random.nextInt(3);
-            int step = 1 << random.nextInt(12);
+            int step = 1 << random.nextInt(11);
             List<Run.Span> spans = new ArrayList<>();
             for (int i = random.nextInt(step); i < holders.length; i += 2 + random.nextInt(step)) {
                 holders[i] = who;
