@@ -11,43 +11,40 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The demo must have parts for everything that the README suggests to try. */
-class DemoPartsIT {
+public class DemoPartsIT {
     private static final Duration SEEDED_WITHIN = Duration.ofSeconds(180);
-    private static final Map<String, String> WITH_PARTS = Map.of("JITRACE_DEMO", "true", "JITRACE_DEMO_PARTS", "true");
 
     @Test
     void partsWaitAtTheGateAreBuiltInAndAreTraced() throws Exception {
-        try (Platform platform = Running.start(Running.newHome("demoparts"), WITH_PARTS)) {
-            assertThat(Deadline.await(
-                            SEEDED_WITHIN, () -> !codes(platform, "ASSEMBLED").isEmpty()))
-                    .as("parts are in the demo's file")
-                    .isTrue();
-            Client clerk = Client.of(platform.url(), "brand-clerk");
-            String gate =
-                    clerk.get("/api/v1/gates").asJsonArray().getJsonObject(0).getString("id");
-            for (String arriving : codes(platform, "ARRIVING")) {
-                String answer = clerk.tell("/api/v1/gates/" + gate + "/scans", "{\"code\":\"" + arriving + "\"}")
-                        .body();
-                assertThat(answer).contains("\"decision\":\"ACCEPT\"");
-            }
-
-            Client brand = Client.of(platform.url(), "brand-admin");
-            List<String> stock = codes(platform, "IN_STOCK");
-            String bottleAndCork = "[\"" + stock.get(0) + "\",\"" + stock.get(stock.size() - 1) + "\"]";
-            brand.postFinal(
-                    "/api/v1/assemblies",
-                    "{\"item\":\"" + codes(platform, "TO_ASSEMBLE").get(0) + "\",\"parts\":" + bottleAndCork
-                            + ",\"region\":\"FR-GES\"}");
-
-            assertThat(brand.text("/api/v1/trace/back?of="
-                            + codes(platform, "ASSEMBLED").get(0)))
-                    .contains("Magnum bottle", "Natural cork 49");
-            assertThat(brand.text("/api/v1/trace/forward?of="
-                            + codes(platform, "BUILT_IN").get(0)))
-                    .contains("Magnum Cuvée du Moulin 2019");
-            assertThat(Web.get(links(platform, "ASSEMBLED").get(0) + "?lang=en").body())
-                    .contains("What is inside", "Natural cork 49");
+        Platform platform = SharedDemo.platform(Map.of("JITRACE_DEMO_PARTS", "true"));
+        assertThat(Deadline.await(
+                        SEEDED_WITHIN, () -> !codes(platform, "ASSEMBLED").isEmpty()))
+                .as("parts are in the demo's file")
+                .isTrue();
+        Client clerk = Client.of(platform.url(), "brand-clerk");
+        String gate = clerk.get("/api/v1/gates").asJsonArray().getJsonObject(0).getString("id");
+        for (String arriving : codes(platform, "ARRIVING")) {
+            String answer = clerk.tell("/api/v1/gates/" + gate + "/scans", "{\"code\":\"" + arriving + "\"}")
+                    .body();
+            assertThat(answer).contains("\"decision\":\"ACCEPT\"");
         }
+
+        Client brand = Client.of(platform.url(), "brand-admin");
+        List<String> stock = codes(platform, "IN_STOCK");
+        String bottleAndCork = "[\"" + stock.get(0) + "\",\"" + stock.get(stock.size() - 1) + "\"]";
+        brand.postFinal(
+                "/api/v1/assemblies",
+                "{\"item\":\"" + codes(platform, "TO_ASSEMBLE").get(0) + "\",\"parts\":" + bottleAndCork
+                        + ",\"region\":\"FR-GES\"}");
+
+        assertThat(brand.text(
+                        "/api/v1/trace/back?of=" + codes(platform, "ASSEMBLED").get(0)))
+                .contains("Magnum bottle", "Natural cork 49");
+        assertThat(brand.text("/api/v1/trace/forward?of="
+                        + codes(platform, "BUILT_IN").get(0)))
+                .contains("Magnum Cuvée du Moulin 2019");
+        assertThat(Web.get(links(platform, "ASSEMBLED").get(0) + "?lang=en").body())
+                .contains("What is inside", "Natural cork 49");
     }
 
     private static List<String> codes(Platform platform, String state) {

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -71,12 +70,11 @@ class GateIT {
 
     @BeforeAll
     static void aDeliveryOfSixtyPartsIsOnItsWay() throws IOException {
-        platform = Running.start(
-                Running.newHome("gate"),
+        platform = SharedDemo.platform(
                 SECONDS <= EVERYDAY_SECONDS
-                        ? Map.of("JITRACE_DEMO", "true")
+                        ? Map.of()
                         // with the full compiler, like a server that runs for a long time
-                        : Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", ""));
+                        : Map.of("JITRACE_JVM_OPTIONS", ""));
         brand = Client.of(platform.url(), "brand-admin");
         second = Client.of(platform.url(), "brand-admin-2");
         clerk = Client.of(platform.url(), "brand-clerk");
@@ -99,11 +97,6 @@ class GateIT {
                         SHOWN_WITHIN, () -> brand.text("/api/v1/stock").contains(ref)))
                 .isTrue();
         gate = open("Dock 1", products.get(0), "");
-    }
-
-    @AfterAll
-    static void stop() {
-        platform.close();
     }
 
     @Test

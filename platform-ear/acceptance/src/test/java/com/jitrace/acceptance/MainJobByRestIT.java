@@ -8,7 +8,6 @@ import jakarta.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,42 +18,41 @@ class MainJobByRestIT {
 
     @Test
     void oneItemsLifeFromTheCatalogueToTheRecall() throws Exception {
-        try (Platform platform = Running.start(Running.newHome("rest"), Map.of("JITRACE_DEMO", "true"))) {
-            Client brand = Client.of(platform.url(), "brand-admin");
-            Client distributor = Client.of(platform.url(), "distributor");
-            brand.awaitFinal(brand.accepted("/api/v1/products", "text/csv", CATALOGUE));
-            String product = product(brand);
-            JsonObject ordered = brand.postFinalOrder(product, 1_000);
-            String ref = ordered.getString("batch");
-            List<String[]> codes = brand.codes(ref);
-            assertThat(codes).hasSize(1_000);
-            assertThat(brand.exported()).first().asString().contains(ref).endsWith(".csv");
-            String[] item = codes.get(7);
-            assertThat(item[3]).isEqualTo(platform.url() + "/01/" + item[1] + "/21/" + item[2]);
-            assertState(brand, item, "", "NOT_RELEASED");
+        Platform platform = SharedDemo.platform();
+        Client brand = Client.of(platform.url(), "brand-admin");
+        Client distributor = Client.of(platform.url(), "distributor");
+        brand.awaitFinal(brand.accepted("/api/v1/products", "text/csv", CATALOGUE));
+        String product = product(brand);
+        JsonObject ordered = brand.postFinalOrder(product, 1_000);
+        String ref = ordered.getString("batch");
+        List<String[]> codes = brand.codes(ref);
+        assertThat(codes).hasSize(1_000);
+        assertThat(brand.exported()).first().asString().contains(ref).endsWith(".csv");
+        String[] item = codes.get(7);
+        assertThat(item[3]).isEqualTo(platform.url() + "/01/" + item[1] + "/21/" + item[2]);
+        assertState(brand, item, "", "NOT_RELEASED");
 
-            brand.postFinal("/api/v1/releases", range(ref) + ",\"region\":\"FR-GES\"}");
-            assertState(brand, item, "", "OPEN");
-            String partner =
-                    brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
-            brand.postFinal("/api/v1/shipments", range(ref) + ",\"to\":\"" + partner + "\"}");
-            distributor.postFinal("/api/v1/receipts", range(ref) + ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
-            assertState(brand, item, "?region=DE-HH", "MATCH");
-            assertState(brand, item, "?region=US-NY", "MISMATCH");
-            distributor.postFinal(
-                    "/api/v1/sales", "{\"codes\":[\"" + item[3] + "\"],\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
-            JsonObject sold = assertState(brand, item, "", "SOLD");
-            assertThat(sold.getJsonObject("sale").getString("city")).isEqualTo("Hamburg");
-            assertThat(sold.getJsonObject("sale").getString("region")).isEqualTo("DE-HH");
-            theProofFollowsWithinTheSecondOfACheckpoint(brand, item);
+        brand.postFinal("/api/v1/releases", range(ref) + ",\"region\":\"FR-GES\"}");
+        assertState(brand, item, "", "OPEN");
+        String partner =
+                brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
+        brand.postFinal("/api/v1/shipments", range(ref) + ",\"to\":\"" + partner + "\"}");
+        distributor.postFinal("/api/v1/receipts", range(ref) + ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
+        assertState(brand, item, "?region=DE-HH", "MATCH");
+        assertState(brand, item, "?region=US-NY", "MISMATCH");
+        distributor.postFinal(
+                "/api/v1/sales", "{\"codes\":[\"" + item[3] + "\"],\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
+        JsonObject sold = assertState(brand, item, "", "SOLD");
+        assertThat(sold.getJsonObject("sale").getString("city")).isEqualTo("Hamburg");
+        assertThat(sold.getJsonObject("sale").getString("region")).isEqualTo("DE-HH");
+        theProofFollowsWithinTheSecondOfACheckpoint(brand, item);
 
-            brand.postApproved(
-                    "/api/v1/recalls",
-                    "{\"batch\":\"" + ref + "\",\"reason\":\"glass splinters\",\"remedy\":\"bring it back\"}");
-            assertState(brand, item, "", "RECALLED");
-            aSecondSaleIsRefusedWithItsReason(distributor, item, ref);
-            sameKeySameAnswer(brand, ref);
-        }
+        brand.postApproved(
+                "/api/v1/recalls",
+                "{\"batch\":\"" + ref + "\",\"reason\":\"glass splinters\",\"remedy\":\"bring it back\"}");
+        assertState(brand, item, "", "RECALLED");
+        aSecondSaleIsRefusedWithItsReason(distributor, item, ref);
+        sameKeySameAnswer(brand, ref);
     }
 
     /** The chain publishes at most one checkpoint a second, so the proof of the newest entry may come that much later than the verdict. */

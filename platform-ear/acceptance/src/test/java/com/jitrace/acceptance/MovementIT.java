@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,18 +40,13 @@ class MovementIT {
 
     @BeforeAll
     static void start() throws IOException {
-        platform = Running.start(Running.newHome("move"), Map.of("JITRACE_DEMO", "true"));
+        platform = SharedDemo.platform();
         brand = Client.of(platform.url(), "brand-admin");
         distributor = Client.of(platform.url(), "distributor");
         partner = brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
         products = brand.get("/api/v1/products").asJsonArray().getValuesAs(JsonObject.class).stream()
                 .map(product -> product.getString("id"))
                 .toList();
-    }
-
-    @AfterAll
-    static void stop() {
-        platform.close();
     }
 
     @Test

@@ -6,7 +6,6 @@ import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.plugins.JarStatus.Accepted;
 import jakarta.json.JsonObject;
 import java.net.http.HttpResponse;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,29 +17,28 @@ class PackOnThePageIT {
 
     @Test
     void thePacksPanelIsOnThePublicPageInBothLanguagesAndItsChecksRefuse() throws Exception {
-        try (Platform platform = Running.start(Running.newHome("y"), Map.of("JITRACE_DEMO", "true"))) {
-            assertThat(platform.packs().accepted()).extracting(Accepted::id).containsExactly("wine");
-            Client brand = Client.of(platform.url(), "brand-admin");
+        Platform platform = SharedDemo.platform();
+        assertThat(platform.packs().accepted()).extracting(Accepted::id).containsExactly("wine");
+        Client brand = Client.of(platform.url(), "brand-admin");
 
-            HttpResponse<String> refused = brand.send(
-                    "POST", "/api/v1/products", "text/csv", COLUMNS + GTIN + ",Helan Red,,red,130.0,750,2019\n");
-            System.out.println("130 % vol: " + refused.statusCode() + " " + refused.body());
-            assertThat(refused.statusCode()).isBetween(400, 499);
-            assertThat(refused.body()).contains("wine.alcohol");
+        HttpResponse<String> refused =
+                brand.send("POST", "/api/v1/products", "text/csv", COLUMNS + GTIN + ",Helan Red,,red,130.0,750,2019\n");
+        System.out.println("130 % vol: " + refused.statusCode() + " " + refused.body());
+        assertThat(refused.statusCode()).isBetween(400, 499);
+        assertThat(refused.body()).contains("wine.alcohol");
 
-            brand.awaitFinal(
-                    brand.accepted("/api/v1/products", "text/csv", COLUMNS + GTIN + ",Helan Red,,red,13.5,750,2019\n"));
-            String link = orderedLink(brand);
-            assertThat(Web.get(link + "?lang=en").body())
-                    .contains(
-                            "data-testid=\"pack-wine\"",
-                            "About this bottle",
-                            "Alcohol",
-                            "13.5\u00a0% vol",
-                            "2019",
-                            "Red wine");
-            assertThat(Web.get(link + "?lang=zh-CN").body()).contains("关于这瓶酒", "酒精度", "13.5\u00a0% vol", "红葡萄酒");
-        }
+        brand.awaitFinal(
+                brand.accepted("/api/v1/products", "text/csv", COLUMNS + GTIN + ",Helan Red,,red,13.5,750,2019\n"));
+        String link = orderedLink(brand);
+        assertThat(Web.get(link + "?lang=en").body())
+                .contains(
+                        "data-testid=\"pack-wine\"",
+                        "About this bottle",
+                        "Alcohol",
+                        "13.5\u00a0% vol",
+                        "2019",
+                        "Red wine");
+        assertThat(Web.get(link + "?lang=zh-CN").body()).contains("关于这瓶酒", "酒精度", "13.5\u00a0% vol", "红葡萄酒");
     }
 
     private static String orderedLink(Client brand) {

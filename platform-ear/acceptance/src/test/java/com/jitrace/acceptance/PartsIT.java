@@ -12,9 +12,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -46,7 +44,7 @@ class PartsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        platform = Running.start(Running.newHome("parts"), Map.of("JITRACE_DEMO", "true"));
+        platform = SharedDemo.platform();
         maker = Client.of(platform.url(), "brand-admin");
         workshop = Client.of(platform.url(), "distributor");
         partner = maker.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
@@ -70,11 +68,6 @@ class PartsIT {
                 "/api/v1/assemblies/stock",
                 "{\"flow\":\"IN\",\"quantity\":30,\"product\":\"" + screw + "\",\"label\":\"" + SCREWS + "\"" + PLACE
                         + "}");
-    }
-
-    @AfterAll
-    static void stop() {
-        platform.close();
     }
 
     @Test

@@ -75,7 +75,7 @@ class ProofIT {
 
     @BeforeAll
     static void start() throws IOException {
-        platform = Running.start(Running.newHome("proof"), Map.of("JITRACE_DEMO", "true"));
+        platform = SharedDemo.platform();
         brand = Client.of(platform.url(), "brand-admin");
         items = new TreeMap<>();
         Client.demo(platform.url()).getJsonArray("items").forEach(value -> {
@@ -91,7 +91,6 @@ class ProofIT {
     @AfterAll
     static void stop() {
         playwright.close();
-        platform.close();
     }
 
     private static String item(String state) {
@@ -399,9 +398,7 @@ class ProofIT {
             String all = page.locator("#check-result").getAttribute("data-result");
             assertThat(blocked).as("the page keeps its own policy").isEmpty();
             assertThat(context.cookies()).isEmpty();
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setFullPage(true)
-                    .setPath(Path.of("target/screenshots", "proof-" + all + ".png")));
+            Screenshots.ofPage(page, "proof-" + all);
             return new Said(all, steps, page.getByTestId("check").innerText());
         }
     }

@@ -17,8 +17,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +33,7 @@ class ResolverIT {
     /** Adds three links to a product of which the demo has an item. */
     @BeforeAll
     static void start() throws IOException {
-        platform = Running.start(Running.newHome("links"), Map.of("JITRACE_DEMO", "true"));
+        platform = SharedDemo.platform();
         Client brand = Client.of(platform.url(), "brand-admin");
         JsonObject sold = Client.demo(platform.url()).getJsonArray("items").getValuesAs(JsonObject.class).stream()
                 .filter(one -> one.getString("state").equals("SOLD"))
@@ -57,11 +55,6 @@ class ResolverIT {
         JsonObject now = (JsonObject) brand.get("/api/v1/products/" + known.getString("id"));
         assertThat(now.getJsonArray("links")).isEqualTo(links);
         wrongLinksAreRefused(brand, known);
-    }
-
-    @AfterAll
-    static void stop() {
-        platform.close();
     }
 
     private static JsonObject link(String type, String language, String title, String address) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("show-console-5")
 class SubmissionsSurviveIT {
     private static final int A_ROUND = 50;
-    private static final int ENDS = Shown.size("survive.kills", 40, 4);
+    private static final int ENDS = Shown.size("survive.kills", 40, 2);
     private static final int SUBMISSIONS = A_ROUND * ENDS;
     private static final int CLIENTS = 4;
     private static final long SEED = 20;

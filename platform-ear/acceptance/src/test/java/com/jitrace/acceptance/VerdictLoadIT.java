@@ -84,9 +84,9 @@ class VerdictLoadIT {
                 .source("load.empty.Resource", RESOURCE)
                 .extension("load.empty.Empty")
                 .write(plugins.resolve("empty.jar"));
-        // with the full compiler, like a server that runs for a long time, and with all limits and counts of a normal
-        // installation
-        Map<String, String> settings = Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", "");
+        // a measurement has the full compiler, like a server that runs for a long time
+        Map<String, String> settings =
+                Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", BATCHES > 1 ? "" : Running.SHORT_LIVED);
         try (Platform platform = Running.start(home, settings)) {
             Path questions = home.resolve("questions");
             Files.write(

@@ -41,7 +41,7 @@ class BaselineIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("b");
+        site = DemoSite.shared();
     }
 
     @AfterAll

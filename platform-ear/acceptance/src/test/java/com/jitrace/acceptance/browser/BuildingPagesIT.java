@@ -34,7 +34,7 @@ class BuildingPagesIT {
 
     @BeforeAll
     static void partsAndAnItemLieThere() throws IOException {
-        site = DemoSite.open("building");
+        site = DemoSite.shared();
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         for (JsonElement product : brand.get("/api/v1/products").getAsJsonArray()) {
             products.add(product.getAsJsonObject().get("id").getAsString());

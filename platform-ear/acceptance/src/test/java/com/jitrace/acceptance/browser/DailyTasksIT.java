@@ -41,7 +41,7 @@ class DailyTasksIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("tasks");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         house = new OrganisationClient(site, site.apiKey("brand-admin"))

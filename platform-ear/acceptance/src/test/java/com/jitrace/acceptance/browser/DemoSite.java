@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.Running;
+import com.jitrace.acceptance.SharedDemo;
 import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.process.Deadline;
 import java.io.IOException;
@@ -32,18 +33,41 @@ import org.jspecify.annotations.Nullable;
  */
 final class DemoSite implements Site, AutoCloseable {
     private static final Duration SEEDED_WITHIN = Duration.ofSeconds(180);
+    private static final String RUNNING_AT = System.getProperty("jitrace.test.url", "");
     private final HttpClient http = HttpClient.newHttpClient();
     private final @Nullable Platform platform;
+    private final boolean own;
     private final String url;
     private final JsonObject demo;
 
-    private DemoSite(@Nullable Platform platform, String url) {
+    private DemoSite(@Nullable Platform platform, boolean own, String url) {
         this.platform = platform;
+        this.own = own;
         this.url = url;
         assertThat(Deadline.await(SEEDED_WITHIN, () -> readDemo().isPresent()))
                 .as("demo data is there")
                 .isTrue();
         this.demo = readDemo().orElseThrow();
+    }
+
+    /** The product of this process, which other test classes may have used before and may use afterwards. */
+    static DemoSite shared() throws IOException {
+        return shared(Map.of());
+    }
+
+    /** Suppliers, a gate and assemblies come after the rest of the demo. */
+    static DemoSite sharedWithParts() throws IOException {
+        DemoSite site = shared(Map.of("JITRACE_DEMO_PARTS", "true"));
+        site.awaitParts();
+        return site;
+    }
+
+    private static DemoSite shared(Map<String, String> more) throws IOException {
+        if (!RUNNING_AT.isBlank()) {
+            return new DemoSite(null, false, RUNNING_AT);
+        }
+        Platform platform = SharedDemo.platform(more);
+        return new DemoSite(platform, false, platform.url());
     }
 
     static DemoSite open(String name) throws IOException {
@@ -52,10 +76,8 @@ final class DemoSite implements Site, AutoCloseable {
 
     /** @param more further settings, by the names of their environment variables */
     static DemoSite open(String name, Map<String, String> more) throws IOException {
-        Optional<String> running =
-                Optional.ofNullable(System.getProperty("jitrace.test.url")).filter(given -> !given.isBlank());
-        if (running.isPresent()) {
-            return new DemoSite(null, running.get());
+        if (!RUNNING_AT.isBlank()) {
+            return new DemoSite(null, false, RUNNING_AT);
         }
         Path home = Running.newHome(name);
         Path plugins = Files.createDirectories(home.resolve("plugins"));
@@ -63,7 +85,7 @@ final class DemoSite implements Site, AutoCloseable {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("JITRACE_DEMO", "true");
         Platform platform = Running.start(home, settings);
-        return new DemoSite(platform, platform.url());
+        return new DemoSite(platform, true, platform.url());
     }
 
     private static Path winePack() {
@@ -86,8 +108,7 @@ final class DemoSite implements Site, AutoCloseable {
         }
     }
 
-    /** Suppliers, a gate and assemblies come after the rest of the demo. */
-    void awaitParts() {
+    private void awaitParts() {
         assertThat(Deadline.await(
                         SEEDED_WITHIN,
                         () -> readDemo()
@@ -176,7 +197,7 @@ final class DemoSite implements Site, AutoCloseable {
 
     @Override
     public void close() {
-        if (platform != null) {
+        if (own && platform != null) {
             platform.close();
         }
     }

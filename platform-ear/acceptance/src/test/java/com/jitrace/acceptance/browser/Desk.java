@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
+import com.jitrace.acceptance.Screenshots;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Download;
@@ -15,14 +16,12 @@ import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A signed-in user at the console, in a browser context of its own. It collects the errors of scripts and styles on the pages. */
 final class Desk implements AutoCloseable {
-    private static final Path SHOTS = Path.of("target/screenshots");
     private static final double FINAL_MILLIS = 60_000;
     /** What a person clicks next to get an element in sight, as a selector; "" when it is in sight. */
     private static final String WAY_TO = """
@@ -216,7 +215,7 @@ final class Desk implements AutoCloseable {
         }
     }
 
-    /** Takes a screenshot and checks that the page has no accessibility violation of WCAG 2.2 AA. */
+    /** Checks that the page has no accessibility violation of WCAG 2.2 AA. */
     Desk shown(String name) {
         shoot(page, name);
         if (name.startsWith("week-")) {
@@ -240,7 +239,7 @@ final class Desk implements AutoCloseable {
     }
 
     static void shoot(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(SHOTS.resolve(name + ".png")));
+        Screenshots.ofPage(page, name);
         assertThat(violations(page)).as("accessibility of " + name).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
+import com.jitrace.acceptance.Screenshots;
 import com.jitrace.rules.Shown;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -67,10 +67,9 @@ class EveryPageIT {
 
     @Test
     void noPageHasAFindingOfAxeScrollsSidewaysOrLogsAnError() throws IOException {
-        try (DemoSite site = DemoSite.open("pages", Map.of("JITRACE_DEMO_PARTS", "true"));
+        try (DemoSite site = DemoSite.sharedWithParts();
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
-            site.awaitParts();
             OpenedThings things = new OpenedThings(site);
             things.fillLists(browser);
             for (String role : ROLES) {
@@ -86,7 +85,7 @@ class EveryPageIT {
                         .anyMatch(one -> one.startsWith("button-name"));
             }
         }
-        Files.writeString(SHOTS.resolve("every-page.html"), sheet);
+        Files.writeString(Files.createDirectories(SHOTS).resolve("every-page.html"), sheet);
         System.out.println("console-pages: " + views + " views, " + faults.size() + " faults");
         assertThat(faults).isEmpty();
         assertThat(reached)
@@ -158,7 +157,7 @@ class EveryPageIT {
                             + ".some(box => box.scrollWidth > box.clientWidth)"))) {
                 faults.add(view + " scrolls sideways");
             }
-            page.screenshot(new Page.ScreenshotOptions().setPath(SHOTS.resolve("pages/" + view + ".png")));
+            Screenshots.ofWindow(page, "pages/" + view);
             sheet.append("<img src='pages/%s.png' title='%s'>".formatted(view, view));
             views++;
         }

@@ -50,7 +50,7 @@ class GatePageIT {
 
     @BeforeAll
     static void aDeliveryIsOnItsWay() throws IOException {
-        site = DemoSite.open("gatepage");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));

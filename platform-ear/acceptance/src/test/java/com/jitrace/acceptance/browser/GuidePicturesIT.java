@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,10 +44,9 @@ class GuidePicturesIT {
     void everyPictureOfTheGuidesIsTakenFromTheRunningProduct() throws IOException {
         Path folder = Boolean.getBoolean("jitrace.screens") ? GUIDES : Path.of("target/screenshots");
         Files.createDirectories(folder);
-        try (DemoSite site = DemoSite.open("guide", Map.of("JITRACE_DEMO_PARTS", "true"));
+        try (DemoSite site = DemoSite.sharedWithParts();
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
-            site.awaitParts();
             for (Shot shot : SHOTS) {
                 try (Desk desk = Desk.signIn(site, browser, shot.role())) {
                     Page page = desk.page();

@@ -58,7 +58,7 @@ class MediaIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("media");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));

@@ -35,7 +35,7 @@ class NewBrandIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("newbrand");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
     }

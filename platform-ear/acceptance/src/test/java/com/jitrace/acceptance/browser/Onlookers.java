@@ -2,8 +2,8 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.jitrace.acceptance.Running;
+import com.jitrace.acceptance.Screenshots;
 import com.jitrace.rules.Shown;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -12,7 +12,6 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -86,16 +85,7 @@ final class Onlookers implements AutoCloseable {
     private void judge(String name, Page page) {
         views++;
         shoot(name, page);
-        assertThat(new AxeBuilder(page)
-                                .withTags(List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"))
-                                .analyze()
-                                .getViolations()
-                                .stream()
-                                .map(rule -> rule.getId() + " "
-                                        + rule.getNodes().get(0).getHtml())
-                                .toList())
-                .as("accessibility of " + name)
-                .isEmpty();
+        assertThat(Desk.violations(page)).as("accessibility of " + name).isEmpty();
         Object over = page.evaluate("document.documentElement.scrollWidth - window.innerWidth");
         assertThat(((Number) over).intValue()).as(name + " scrolls sideways").isLessThanOrEqualTo(0);
         String text = page.locator("body").innerText();
@@ -106,13 +96,9 @@ final class Onlookers implements AutoCloseable {
         assertThat(page.context().cookies()).as(name).isEmpty();
     }
 
-    /**
-     * Saves a picture of the whole page in target/; with {@code -Djitrace.screens=true} also the first screen of each state for the documentation.
-     */
+    /** With {@code -Djitrace.screens=true} it also saves the first screen of each state for the documentation. */
     private static void shoot(String name, Page page) {
-        page.screenshot(new Page.ScreenshotOptions()
-                .setFullPage(true)
-                .setPath(Path.of("target/screenshots", "reader-" + name + ".png")));
+        Screenshots.ofPage(page, "reader-" + name);
         if (Boolean.getBoolean("jitrace.screens") && name.endsWith("-en-light-" + NARROW)) {
             String file = "docs/screens/" + name.replaceFirst("-en-light-.*", "") + ".png";
             page.screenshot(new Page.ScreenshotOptions().setPath(Running.root().resolve(file)));

@@ -52,7 +52,7 @@ class OrdinaryInputsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("inputs");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         brand = new OrganisationClient(site, site.apiKey("brand-admin"))

@@ -46,7 +46,7 @@ class PeopleIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("people");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.zxing.common.BitMatrix;
+import com.jitrace.acceptance.Screenshots;
 import com.jitrace.rules.Shown;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
@@ -139,7 +140,7 @@ final class Phone implements AutoCloseable {
         if (Boolean.TRUE.equals(page.evaluate("document.documentElement.scrollWidth > innerWidth"))) {
             faults.add(view + " scrolls sideways");
         }
-        picture(view);
+        Screenshots.ofWindow(page, "app/" + view);
         VIEWS.incrementAndGet();
     }
 

@@ -53,7 +53,7 @@ class QualityIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("quality");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
     }

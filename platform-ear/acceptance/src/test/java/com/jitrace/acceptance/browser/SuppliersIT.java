@@ -43,7 +43,7 @@ class SuppliersIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("suppliers");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
     }

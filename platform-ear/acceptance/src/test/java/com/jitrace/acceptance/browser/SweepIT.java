@@ -61,7 +61,7 @@ class SweepIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.open("sweep");
+        site = DemoSite.shared();
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         foreign = new SecondBrand(site, browser).bringIn();

@@ -41,7 +41,7 @@ class TreePageIT {
     @BeforeAll
     static void start() throws Exception {
         site = RELATIONS < 1_000_000
-                ? DemoSite.open("tree")
+                ? DemoSite.shared()
                 : DemoSite.open("tree", Map.of("JITRACE_JVM_OPTIONS", "")); // default JVM options, as in production
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);

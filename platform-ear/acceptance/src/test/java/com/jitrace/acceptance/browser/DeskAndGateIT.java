@@ -1,0 +1,22 @@
+package com.jitrace.acceptance.browser;
+
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestClassOrder;
+
+/** These classes share one running product, in this order. */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+class DeskAndGateIT {
+    @Nested
+    @Order(1)
+    class Media extends MediaIT {}
+
+    @Nested
+    @Order(2)
+    class DailyTasks extends DailyTasksIT {}
+
+    @Nested
+    @Order(3)
+    class GatePage extends GatePageIT {}
+}
