@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The command for a node or a tool in a process of its own. Such a process runs for seconds and spends most of them on loading classes, so all
- * children of this JVM share one archive of them.
+ * of them share one archive of them.
  */
 final class ChildJvm {
     private static final String JARS = ownClassPath(true);
@@ -26,7 +29,7 @@ final class ChildJvm {
             List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable");
     private static final String ORIGIN = "archive.test/jitrace";
     private static final long STEP_MINUTES_MAX = 5;
-    private static @Nullable Path archive;
+    private static final Path FOLDER = Path.of("target/child-jvm").toAbsolutePath();
 
     private ChildJvm() {}
 
@@ -53,23 +56,32 @@ final class ChildJvm {
                 .toList());
     }
 
+    /** The first JVM of a build makes it, and the others wait. */
     private static synchronized Path archive() throws IOException {
-        if (archive == null) {
-            Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "child-jvm");
-            Path list = folder.resolve("classes.txt");
-            Path file = folder.resolve("classes.jsa");
-            file.toFile().deleteOnExit();
-            finish(
-                    folder,
-                    java(
-                            List.of("-XX:DumpLoadedClassList=" + list, "-cp", CLASS_PATH),
-                            List.of(ChildJvm.class.getName(), folder.toString())));
-            finish(
-                    folder,
-                    java(
-                            List.of("-Xshare:dump", "-XX:SharedClassListFile=" + list, "-XX:SharedArchiveFile=" + file),
-                            List.of("-cp", JARS)));
-            archive = file;
+        Path archive = Files.createDirectories(FOLDER).resolve("classes.jsa");
+        try (FileChannel lock =
+                        FileChannel.open(FOLDER.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock alone = lock.lock()) {
+            long made = archive.toFile().lastModified();
+            if (Stream.of(JARS.split(File.pathSeparator)).anyMatch(jar -> new File(jar).lastModified() > made)) {
+                Path folder = Files.createTempDirectory(FOLDER, "making");
+                Path list = folder.resolve("classes.txt");
+                Path draft = folder.resolve("classes.jsa");
+                finish(
+                        folder,
+                        java(
+                                List.of("-XX:DumpLoadedClassList=" + list, "-cp", CLASS_PATH),
+                                List.of(ChildJvm.class.getName(), folder.toString())));
+                finish(
+                        folder,
+                        java(
+                                List.of(
+                                        "-Xshare:dump",
+                                        "-XX:SharedClassListFile=" + list,
+                                        "-XX:SharedArchiveFile=" + draft),
+                                List.of("-cp", JARS)));
+                Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+            }
         }
         return archive;
     }

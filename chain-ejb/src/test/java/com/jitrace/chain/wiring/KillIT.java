@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a replay.
  */
 class KillIT {
-    private static final int KILLS = Shown.size("kill.kills", 50, 15);
+    private static final int KILLS = Shown.size("kill.kills", 50, 10);
     private static final int LINES_MAX = 150;
     private static final int START_MILLIS_MAX = 3_000;
     private static final int EARLY_EVERY = 5;

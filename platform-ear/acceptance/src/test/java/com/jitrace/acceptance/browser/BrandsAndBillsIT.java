@@ -19,8 +19,4 @@ class BrandsAndBillsIT {
     @Nested
     @Order(3)
     class BuildingPages extends BuildingPagesIT {}
-
-    @Nested
-    @Order(4)
-    class LargeBrand extends LargeBrandIT {}
 }

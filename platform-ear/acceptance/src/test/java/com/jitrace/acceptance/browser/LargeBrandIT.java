@@ -65,7 +65,7 @@ class LargeBrandIT {
 
     @Test
     void everyListAnswersInTimeAndNoListOfTheInterfaceIsCutInSilence() throws IOException, SQLException {
-        try (DemoSite site = TIMED ? DemoSite.open("large", Map.of("JITRACE_JVM_OPTIONS", "")) : DemoSite.shared();
+        try (DemoSite site = DemoSite.open("large", TIMED ? Map.of("JITRACE_JVM_OPTIONS", "") : Map.of());
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
             OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class NewBrandIT {
     private static final Duration FINAL_WITHIN = Duration.ofSeconds(60);
     private static final String PASSWORD = "four words that do not rhyme";
-    private static final String GTIN = "06921234500019";
+    private static final String GTIN = "06929876500015";
     private static final int CODES = 10_000;
 
     private static DemoSite site;
@@ -117,7 +117,7 @@ class NewBrandIT {
             visitor.fill("legal", "Helan Mountain Wines Ltd")
                     .fill("display", "Dornaine du Moulin")
                     .fill("domain", "helan-estate.example")
-                    .fill("prefixes", "69212345")
+                    .fill("prefixes", "69298765")
                     .fill("contact", "Mei Lin")
                     .fill("login", "mei@helan")
                     .fill("codes", "20000")
@@ -127,7 +127,7 @@ class NewBrandIT {
                     .fill("prefixes", "9506000")
                     .click("apply")
                     .isRefused("one of these prefixes");
-            visitor.fill("prefixes", "69212345").click("apply");
+            visitor.fill("prefixes", "69298765").click("apply");
             assertThat(visitor.page().getByTestId("reference")).isVisible();
             visitor.shown("public-applied");
             return visitor.page().getByTestId("token").innerText();

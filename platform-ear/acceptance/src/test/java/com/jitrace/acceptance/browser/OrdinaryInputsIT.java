@@ -163,11 +163,13 @@ class OrdinaryInputsIT {
     void eachFormNamesItsItemThroughTheCamera() throws IOException {
         Map<String, String> unseen = new TreeMap<>();
         List<FakeCamera.Symbol> symbols = new ArrayList<>();
-        for (int i = 0; i < forms("", "0").size(); i++) {
-            String[] row = codes.get(100 + i);
-            String form = forms(row[2], row[1]).get(i);
-            symbols.add(FakeCamera.Symbol.scannedAs(form));
-            unseen.put(row[2].substring(0, 5) + "/" + (100 + i), form);
+        for (int index = 100; symbols.size() < forms("", "0").size(); index++) {
+            String[] row = codes.get(index);
+            String form = forms(row[2], row[1]).get(symbols.size());
+            if (FakeCamera.Symbol.canBeDrawn(form)) {
+                symbols.add(FakeCamera.Symbol.scannedAs(form));
+                unseen.put(row[2].substring(0, 5) + "/" + index, form);
+            }
         }
         // the bar codes of a carrier and of a lot must make no scan
         symbols.add(FakeCamera.Symbol.scannedAs("]C012345678901234567890"));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 @Tag("show-gate-lives")
 class GateLivesIT {
     private static final long SEED = Long.getLong("lives.seed", 22);
-    private static final int PARTS = Shown.size("lives.parts", 1_000, 300);
+    private static final int PARTS = Shown.size("lives.parts", 1_000, 500);
     private static final int LOOSE = PARTS / 5 * 4;
     private static final int IN_A_CASE = 5;
     private static final int ROUNDS = 3;
