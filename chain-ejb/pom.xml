@@ -26,10 +26,37 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><forkCount>2</forkCount></configuration>
       </plugin>
-      <!-- half of these tests wait for processes, the other half computes -->
+      <!-- Tests that keep every core busy would delay Raft's elections, so they run first, and those with real nodes afterwards. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><forkCount>3</forkCount><runOrder>alphabetical</runOrder></configuration>
+        <configuration><forkCount>2</forkCount><runOrder>alphabetical</runOrder></configuration>
+        <executions>
+          <execution>
+            <!-- the parent's execution; its goal "verify" judges the results of both -->
+            <id>default</id>
+            <configuration><excludedGroups>!computing</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <id>real-nodes</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration><excludedGroups>computing</excludedGroups></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- If the first execution finds no test, the second adds its results to those of the last build, with their failures. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>last-results</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/failsafe-reports</directory><includes><include>failsafe-summary.xml</include></includes></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- target/chain.jar: the same classes with a Class-Path to target/lib, so that a node runs without a server -->
       <plugin>

@@ -12,15 +12,33 @@
   </modules>
   <profiles>
     <profile>
-      <!-- Maven leaves this out as soon as another profile of this file is chosen: starting and packing need no EAR and no tests -->
-      <id>everything</id>
+      <!-- starting and packing need no EAR; Maven leaves this profile out as soon as another one of this file is chosen -->
+      <id>assembly</id>
       <activation><activeByDefault>true</activeByDefault></activation>
-      <modules>
-        <module>ear-web</module>
-        <module>ear</module>
-        <module>dist</module>
-        <module>acceptance</module>
-      </modules>
+      <modules><module>ear-web</module><module>ear</module><module>dist</module></modules>
+    </profile>
+    <!-- The tests of the running product need a browser and a large download, so ./mvnw verify leaves them out. These profiles of the root have them. -->
+    <profile>
+      <id>quick</id>
+      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
+    </profile>
+    <profile>
+      <id>rest</id>
+      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
+    </profile>
+    <profile>
+      <id>full</id>
+      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
+    </profile>
+    <profile>
+      <id>one</id>
+      <activation><property><name>it.test</name></property></activation>
+      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
+    </profile>
+    <profile>
+      <id>tagged</id>
+      <activation><property><name>groups</name></property></activation>
+      <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>
     </profile>
     <profile>
       <id>run</id>

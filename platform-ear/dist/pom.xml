@@ -5,7 +5,7 @@
   <artifactId>dist</artifactId>
   <packaging>pom</packaging>
   <name>Archive</name>
-  <description>target/jitrace-VERSION.tar.gz: what an operator unpacks and starts with a JDK alone. Only ./mvnw -Pdist verify and the full set of tests make it.</description>
+  <description>target/jitrace-VERSION.tar.gz: what an operator unpacks and starts with a JDK alone. Only ./mvnw -Pdist verify and runs by tag make it.</description>
   <dependencies>
     <!-- lib/launcher: the launcher's class path -->
     <dependency><groupId>com.jitrace</groupId><artifactId>launcher</artifactId></dependency>

@@ -26,7 +26,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /** A correct folder passes the verification. After one byte is changed in any relevant file, verify exits with code 1 and names the place. */
-@Tag("show-chain-2")
+@Tag("deep-chain")
 class ChangedByteIT {
     private static final int RUNS = 200;
     private static final long SEED = 20261124;
@@ -172,7 +172,7 @@ class ChangedByteIT {
         assertThat(said.code()).as(said.text()).isEqualTo(VerifyCommand.SOUND);
         assertThat(said.text()).contains("and the stored state");
         assertThat(contents(copy)).isEqualTo(before);
-        System.out.print("chain-2: pristine: " + said.text().replace("\n", "; ") + "\n");
+        System.out.print("changed bytes: pristine: " + said.text().replace("\n", "; ") + "\n");
     }
 
     /** A killed node leaves reserved space after its last block. Zeros there are correct, any other byte is a fault. */
@@ -226,7 +226,7 @@ class ChangedByteIT {
             counts.merge(kind, 1, Integer::sum);
             delete(copy);
         }
-        System.out.println("chain-2: " + RUNS + " changed bytes, all found and named: " + counts + ", "
+        System.out.println("changed bytes: " + RUNS + " changed bytes, all found and named: " + counts + ", "
                 + (System.nanoTime() - begun) / 1_000_000_000 + " s");
     }
 }

@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Damages each file of the state in several ways. The node must rebuild the state, refuse to start or halt; it must never answer from a wrong
  * state.
  */
-@Timeout(300)
+@Tag("deep-chain")
 class DamagedStateIT {
     private static final List<String> KINDS = List.of("cut", "zeroed", "flipped", "gone");
 

@@ -46,12 +46,10 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies a dossier that this test builds from the specification, unchanged and with one byte changed in every file. */
-@Tag("show-parts-1")
 class DossierCheckTest {
     private static final String OF = REF + "/0";
     private static final byte[] DRAWING = "a drawing".getBytes(StandardCharsets.US_ASCII);
@@ -209,11 +207,16 @@ class DossierCheckTest {
         assertThat(output()).contains("not compared: the genesis");
     }
 
+    /** The distance between two changed bytes. {@link EveryDossierByteIT} changes each. */
+    int stepBytes() {
+        return 17;
+    }
+
     @Test
     void aByteChangedInAnyFileIsRefusedWithTheFilesName() {
         for (String name : List.copyOf(files.keySet())) {
             byte[] whole = Objects.requireNonNull(files.get(name));
-            for (int at = 0; at < whole.length; at++) {
+            for (int at = 0; at < whole.length; at += stepBytes()) {
                 byte[] changed = whole.clone();
                 changed[at] ^= 1;
                 files.put(name, changed);

@@ -7,7 +7,7 @@ import com.jitrace.chain.adapter.http.LoneServer;
 import com.jitrace.chain.adapter.http.ReadInterface;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewNetwork;
+import com.jitrace.chain.wiring.OwnPorts;
 import com.jitrace.chain.wiring.Settings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,14 +17,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An independent implementation (golang.org/x/mod/sumdb) reads checkpoint, tiles, entry bundles and proofs, from a single node and from one of four
  * validators.
  */
-@Timeout(300)
+@Tag("deep-chain")
 class ForeignToolsIT {
     private static final int PARTIES = 2_000;
     private static final Path GO = Path.of("/usr/bin/go");
@@ -34,7 +33,6 @@ class ForeignToolsIT {
     Path home;
 
     @Test
-    @Tag("show-chain-1")
     void goVerifiesCheckpointTilesBundlesAndAHundredProofs() throws Exception {
         assumeTrue(
                 Files.isExecutable(GO) && Files.isDirectory(SUMDB),
@@ -46,7 +44,7 @@ class ForeignToolsIT {
             chain.parties("party ", PARTIES);
             chain.awaitPublished();
             String said = go("http://127.0.0.1:" + server.port(), 0);
-            said.lines().forEach(line -> System.out.println("chain-1: " + line));
+            said.lines().forEach(line -> System.out.println("Go, one validator: " + line));
             assertThat(said)
                     .containsPattern("checkpoint: size [0-9]{4,}, 1 of 1 signatures valid, quorum 1")
                     .containsPattern("tiles: [0-9]+ read, [0-9]+ entry bundles, all as signed")
@@ -55,14 +53,13 @@ class ForeignToolsIT {
     }
 
     @Test
-    @Tag("show-four-6")
     void goTakesTheLogOfFourValidatorsAndRefusesACheckpointWithTwoSignatures() throws Exception {
         assumeTrue(
                 Files.isExecutable(GO) && Files.isDirectory(SUMDB),
                 "not present: Debian's golang-go and golang-golang-x-mod-dev");
         List<Path> homes =
                 IntStream.rangeClosed(1, 4).mapToObj(i -> home.resolve("v" + i)).toList();
-        NewNetwork.create(homes, "foreign.test/jitrace", 1);
+        OwnPorts.network(homes, "foreign.test/jitrace", 1);
         List<ChainNode> opened = new ArrayList<>();
         try {
             for (Path one : homes) {
@@ -78,12 +75,12 @@ class ForeignToolsIT {
             try (LoneServer server = new LoneServer(new ReadInterface(node), 0);
                     Thinned thinned = new Thinned(server.port(), 2)) {
                 String said = go("http://127.0.0.1:" + server.port(), 0);
-                said.lines().forEach(line -> System.out.println("four-6: " + line));
+                said.lines().forEach(line -> System.out.println("Go, four validators: " + line));
                 assertThat(said)
                         .containsPattern("checkpoint: size [0-9]+, [34] of 4 signatures valid, quorum 3")
                         .contains("proofs: 100 of random entries");
                 String refused = go("http://127.0.0.1:" + thinned.port(), 1);
-                System.out.println("four-6: with two lines: " + refused.strip());
+                System.out.println("Go, four validators: with two lines: " + refused.strip());
                 assertThat(refused).contains("checkpoint: 2 valid signatures, quorum is 3");
             }
         } finally {

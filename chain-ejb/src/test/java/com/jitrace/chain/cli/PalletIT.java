@@ -44,12 +44,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ten million codes need only one entry, a pallet changes only a few tree nodes, and the state of any item is proved in 3 KB. */
-@Tag("show-chain-6")
-@Timeout(300)
+@Tag("deep-chain")
 class PalletIT {
     private static final int CODES = 10_000_000;
     private static final int PALLET = 10_000;
@@ -160,7 +158,7 @@ class PalletIT {
             changes.seal();
             double millis = (System.nanoTime() - begun) / 1e6;
             System.out.printf(
-                    "chain-6: %s: %d entries, %,d leaf bytes, %,d item nodes and %,d upper nodes written, %,d bytes of item"
+                    "pallet: %s: %d entries, %,d leaf bytes, %,d item nodes and %,d upper nodes written, %,d bytes of item"
                             + " nodes, %.1f ms%n",
                     step.what(),
                     batch.statements().size(),
@@ -207,7 +205,7 @@ class PalletIT {
             }
         }
         System.out.printf(
-                "chain-6: %,d state bundles, the largest has %,d bytes, %.2f ms each%n",
+                "pallet: %,d state bundles, the largest has %,d bytes, %.2f ms each%n",
                 indices.size(), largest, (System.nanoTime() - begun) / 1e6 / indices.size());
         assertThat(largest).isLessThanOrEqualTo(BUNDLE_BYTES_MAX);
         return file;
@@ -218,7 +216,7 @@ class PalletIT {
         Optional<String> reader = python();
         if (reader.isEmpty()) {
             // optional, because the build must not need more than a JDK
-            System.out.println("chain-6: the reference did not look: python3 with cryptography is not present");
+            System.out.println("pallet: the reference did not look: python3 with cryptography is not present");
             return;
         }
         Process python = new ProcessBuilder(reader.get(), check.toString(), "--bundles", bundles.toString())
@@ -226,7 +224,7 @@ class PalletIT {
                 .start();
         String said = new String(python.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
         assertThat(python.waitFor()).as(said).isZero();
-        System.out.println("chain-6: reference: " + said.lines().findFirst().orElse(""));
+        System.out.println("pallet: reference: " + said.lines().findFirst().orElse(""));
     }
 
     private static Optional<String> python() throws Exception {
@@ -240,7 +238,7 @@ class PalletIT {
                     return Optional.of(name);
                 }
             } catch (IOException e) {
-                System.out.println("chain-6: no " + name + ": " + e.getMessage());
+                System.out.println("pallet: no " + name + ": " + e.getMessage());
             }
         }
         return Optional.empty();

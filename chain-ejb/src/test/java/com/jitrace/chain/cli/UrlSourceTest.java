@@ -22,10 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** How {@code chain.jar verify <url>} reads from servers that are slow, busy or elsewhere. */
-@Timeout(30)
 class UrlSourceTest {
     private static final byte[] NOTE = "a checkpoint\n".getBytes(StandardCharsets.US_ASCII);
 

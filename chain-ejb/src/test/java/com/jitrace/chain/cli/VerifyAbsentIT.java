@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.wiring.ChainNode;
-import com.jitrace.chain.wiring.NewNetwork;
+import com.jitrace.chain.wiring.OwnPorts;
 import com.jitrace.chain.wiring.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of four validators was stopped while blocks were certified. It fetched them without signing, and its folder must pass the verification. */
-@Timeout(180)
+@Tag("deep-chain")
 class VerifyAbsentIT {
     private static final String ORIGIN = "absent.test/jitrace";
 
@@ -26,7 +26,7 @@ class VerifyAbsentIT {
     void aFolderThatFetchedWhatItDidNotSignIsSound() throws Exception {
         List<Path> homes =
                 IntStream.rangeClosed(1, 4).mapToObj(i -> home.resolve("v" + i)).toList();
-        NewNetwork.create(homes, ORIGIN, 1);
+        OwnPorts.network(homes, ORIGIN, 1);
         List<ChainNode> opened = new ArrayList<>();
         long height;
         try {

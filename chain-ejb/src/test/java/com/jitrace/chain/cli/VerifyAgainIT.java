@@ -16,12 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A verification that continues where an earlier one ended, and sources that contradict the earlier result. */
-@Tag("show-chain-2")
-@Timeout(180)
+@Tag("deep-chain")
 class VerifyAgainIT {
     @TempDir
     Path folder;

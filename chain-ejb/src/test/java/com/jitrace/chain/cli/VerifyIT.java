@@ -35,12 +35,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The read interface of a real node, verified by chain.jar's verifier. */
-@Timeout(180)
+@Tag("deep-chain")
+@Tag("always")
 class VerifyIT {
     @TempDir
     Path home;

@@ -11,11 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test data of RFC 8785's author. Files within the chain's JSON (objects, whole numbers, no null) must be accepted, all others refused. */
-@Tag("show-chain-1")
 class CanonicalConformanceTest {
     private static final List<String> OUTSIDE = List.of("arrays.json", "values.json");
 

@@ -91,7 +91,6 @@ public abstract class GatewayContract extends GatewayTrial {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("show-house-8")
     void aForgedSignatureIsRefused() throws Exception {
         begin();
         SignedBatch forged = batch("shop", key("thief"), new Sell(items(0, 0), AT_SHOP));
@@ -100,7 +99,6 @@ public abstract class GatewayContract extends GatewayTrial {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("show-house-8")
     void anUnauthorisedSaleIsRefused() throws Exception {
         begin();
         accepted(batch("carrier", approved(party("carrier"))));
@@ -116,7 +114,6 @@ public abstract class GatewayContract extends GatewayTrial {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("show-house-8")
     void moreCodesThanLicensedAreRefused() throws Exception {
         begin();
         assertThat(refused(batch("brand", World.issue("AAAAA", 21))).reason()).isEqualTo(Reason.LICENCE_EXCEEDED);

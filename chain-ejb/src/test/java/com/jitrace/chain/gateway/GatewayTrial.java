@@ -29,10 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 
 /** A gateway under test, and the batches that the tests send. */
-@Timeout(120)
 public abstract class GatewayTrial {
     protected static final long WAIT_MILLIS_MAX = 60_000;
     protected static final Details AT_SHOP =

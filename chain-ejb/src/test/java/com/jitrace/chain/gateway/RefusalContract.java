@@ -56,7 +56,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Provokes every coded reason of a refusal; a reason without a row fails the test. */
@@ -68,7 +67,6 @@ public abstract class RefusalContract extends GatewayTrial {
     private record Row(Reason reason, String what, Callable<SignedBatch> batch) {}
 
     @TestFactory
-    @Tag("show-chain-3")
     Stream<DynamicTest> everyReasonIsGiven() throws Exception {
         prepared();
         List<Row> rows = Stream.of(formRows(), batchRows(), fieldRows(), authorisationRows(), stateRows())

@@ -44,7 +44,6 @@ import com.jitrace.chain.entry.Stock;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartsTest {
@@ -198,7 +197,6 @@ class PartsTest {
     }
 
     @Test
-    @Tag("show-parts-6")
     void whatIsNotThereOrNobodyMayBuildInIsRefused() {
         world.allowed("brand", flow(Stock.Flow.IN, 10));
         assertThat(world.refused("brand", new Assemble(CAR, screws(11), NONE)))
@@ -222,8 +220,9 @@ class PartsTest {
                 .isEqualTo(Reason.AUTH_REVOKED);
         assertThat(world.item(12).text("s")).isEqualTo("released");
         assertThat(stock(BRAND)).isEqualTo(10);
-        System.out.println("parts-6: more consumed than received STOCK, one part in two products STATE, a scrapped part"
-                + " STATE, by a revoked supplier AUTH_REVOKED: refused by the chain");
+        System.out.println(
+                "parts refused: more consumed than received STOCK, one part in two products STATE, a scrapped part"
+                        + " STATE, by a revoked supplier AUTH_REVOKED: refused by the chain");
     }
 
     @Test

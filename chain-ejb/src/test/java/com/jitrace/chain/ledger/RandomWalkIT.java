@@ -3,9 +3,12 @@ package com.jitrace.chain.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Longer walks than {@link RandomWalkTest}, with other seeds. */
+@Tag("deep-chain")
+@Tag("computing")
 class RandomWalkIT {
     private static final int WALKS = 30;
 

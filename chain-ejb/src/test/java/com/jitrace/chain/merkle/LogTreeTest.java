@@ -14,7 +14,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LogTreeTest {
@@ -48,7 +47,6 @@ class LogTreeTest {
 
     /** Valid and invalid inclusion proofs from another project's test data. */
     @Test
-    @Tag("show-chain-1")
     void otherPeoplesInclusionProofsAreJudgedAlike() throws IOException {
         Path folder = Path.of(
                 System.getProperty("jitrace.root", ".."),

@@ -216,4 +216,11 @@ abstract class Cluster {
             }
         }
     }
+
+    List<SignedBatch> offeredTo(String to) {
+        return offered.stream()
+                .filter(o -> o.to().equals(to))
+                .flatMap(o -> o.batches().stream())
+                .toList();
+    }
 }

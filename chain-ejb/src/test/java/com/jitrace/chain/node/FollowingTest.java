@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A node that is not a validator fetches all blocks of a chain with one validator. Runs on one thread. */
-@Timeout(60)
 class FollowingTest {
     private final MemoryBlocks made = new MemoryBlocks();
     private final List<String> sent = new ArrayList<>();

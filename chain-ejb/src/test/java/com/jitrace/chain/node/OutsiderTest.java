@@ -19,10 +19,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The validator set changes while the node runs without peers. */
-@Timeout(60)
 class OutsiderTest {
     private int nonces;
 

@@ -2,7 +2,7 @@ package com.jitrace.chain.signing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +19,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Validators that verify natively and validators that verify in Java must never disagree about a signature. */
-@Tag("show-verifiers")
+@Tag("deep-chain")
+@Tag("computing")
 class TwoVerifiersIT {
-    private static final int CASES = Shown.size("verifiers.cases", 120_000, 20_000);
+    private static final int CASES = TestSize.of("verifiers.cases", 120_000, 20_000);
     private static final int KEYS = 64;
     private static final List<Curve.Point> SMALL = Curve.multiples(
             Curve.decoded(HexFormat.of().parseHex("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"))

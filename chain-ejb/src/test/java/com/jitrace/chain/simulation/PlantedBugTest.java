@@ -2,7 +2,11 @@ package com.jitrace.chain.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,5 +20,15 @@ class PlantedBugTest {
     @MethodSource("bugs")
     void theLineItChangesStandsThereOnce(PlantedBug bug) throws Exception {
         assertThat(bug.mutant()).contains(bug.instead());
+    }
+
+    @Test
+    void theListInTheDocumentsIsThisList() throws IOException {
+        String document = Files.readString(Path.of("../docs/testing.md"));
+        assertThat(document.lines()
+                        .filter(line -> line.matches("\\| [0-9]+ \\|.*"))
+                        .map(line -> line.split("\\|")[2].strip()))
+                .containsExactlyElementsOf(
+                        PlantedBug.all().stream().map(PlantedBug::name).toList());
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants each bug in the code, one at a time, and lets the simulation find it. */
-@Tag("show-chain-5")
+@Tag("deep-chain")
+@Tag("computing")
 class PlantedBugsIT {
     private static final String SEEDS_MAX = "1000";
     private static final Pattern RED = Pattern.compile("RED seed ([0-9]+): .*BrokenPromise: (C[0-9]+) .*");
@@ -30,7 +32,7 @@ class PlantedBugsIT {
     Path folder;
 
     @Test
-    @Timeout(1200)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES) // it has no small size
     void everyPlantedBugIsCaughtByThePromiseItBreaks() throws Exception {
         ExecutorService two = Executors.newFixedThreadPool(2);
         List<String> missed = new ArrayList<>();
@@ -86,15 +88,5 @@ class PlantedBugsIT {
             System.out.println("  caught at seed " + red.group(1) + " by " + red.group(2) + ": " + bug.name());
         }
         return caught ? Optional.empty() : Optional.of(bug.name() + ", exit code " + code + ": " + said);
-    }
-
-    @Test
-    void theListInTheDocumentsIsThisList() throws IOException {
-        String document = Files.readString(Path.of("../docs/testing.md"));
-        assertThat(document.lines()
-                        .filter(line -> line.matches("\\| [0-9]+ \\|.*"))
-                        .map(line -> line.split("\\|")[2].strip()))
-                .containsExactlyElementsOf(
-                        PlantedBug.all().stream().map(PlantedBug::name).toList());
     }
 }

@@ -16,11 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class MutualTlsTest {
-    private static final int SILENCE_MILLIS_MAX = 10_000;
+    private static final int SILENCE_MILLIS_MAX = 120_000;
 
     private final NodeCertificate one = NodeCertificate.make("v1", Instant.now());
     private final NodeCertificate two = NodeCertificate.make("v2", Instant.now());

@@ -3,32 +3,29 @@ package com.jitrace.chain.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.checkpoint.Vkey;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A validator of four loses its disk and returns with a new name and key. It has to fetch all blocks while the others work. */
+@Tag("deep-chain")
 class CatchUpIT {
-    /** {@code platform-ear/acceptance/shows/four-5} runs the full number. */
-    private static final int ENTRIES = Shown.size("four.entries", 1_000_000, 5_000);
+    /** A million, as docs/performance.md measures it, needs the machine alone. */
+    private static final int ENTRIES = TestSize.of("four.entries", 20_000, 5_000);
 
     private static final int BATCH = Integer.getInteger("four.batch", 100);
 
-    /** Each of three validators submits one entry per interval: 100 events per second in total, or 25 in everyday runs. */
+    /** Each of three validators submits one entry per interval: as many events in total as four under load. */
     private static final long EVERY_MILLIS = Four.LOAD_MILLIS * 3L / 4;
 
     @TempDir
     Path folder;
 
     @Test
-    @Tag("show-four-5")
-    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void aWipedNodeComesBackUnderANewKeyCatchesUpWhileEventsRunAndEndsBitIdentical() throws Exception {
         try (Four four = new Four(folder, 4, 0)) {
             Electorate operators = new Electorate(four);

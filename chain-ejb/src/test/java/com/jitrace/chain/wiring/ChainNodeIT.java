@@ -6,9 +6,12 @@ import com.jitrace.chain.signing.SecretKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the gateway's contract on a complete node with Ratis, segment files and RocksDB. */
+@Tag("deep-chain")
+@Tag("always")
 class ChainNodeIT extends GatewayContract {
     @TempDir
     Path home;

@@ -105,7 +105,7 @@ final class ChildJvm {
     /** Loads what a node loads: two validators make a block in this folder. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         List<Path> homes = List.of(Path.of(arguments[0], "v1"), Path.of(arguments[0], "v2"));
-        NewNetwork.create(homes, ORIGIN, 1);
+        OwnPorts.network(homes, ORIGIN, 1);
         try (ChainNode first = ChainNode.open(new Settings(homes.get(0), ORIGIN, false));
                 ChainNode second = ChainNode.open(new Settings(homes.get(1), ORIGIN, false))) {
             Four.await(

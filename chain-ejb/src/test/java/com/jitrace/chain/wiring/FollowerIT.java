@@ -27,12 +27,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four validators and an auditor's node, which verifies everything and does not vote. Uses real files, sockets and Raft. */
-@Timeout(300)
+@Tag("deep-chain")
 class FollowerIT {
     private static final String ORIGIN = "follower.test/jitrace";
 
@@ -68,7 +68,7 @@ class FollowerIT {
     void aNodeThatIsNoValidatorFollowsBringsBatchesOnAndCountsNowhere() throws Exception {
         List<Path> homes =
                 Stream.of("v1", "v2", "v3", "v4").map(folder::resolve).toList();
-        Genesis genesis = NewNetwork.create(homes, ORIGIN, 1);
+        Genesis genesis = OwnPorts.network(homes, ORIGIN, 1);
         SecretKey operator = SeedFile.read(homes.get(0).resolve("operators/op1.seed"));
         for (Path home : homes) {
             validators.add(open(home));

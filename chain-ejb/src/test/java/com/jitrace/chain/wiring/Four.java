@@ -8,7 +8,6 @@ import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.rules.Shown;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -32,8 +31,8 @@ import java.util.stream.Stream;
 
 /** Four validators as processes, and what they reported. */
 final class Four implements AutoCloseable {
-    /** The interval between two batches of a member under load: four of them make 100 events a second, or 25 in everyday runs. */
-    static final int LOAD_MILLIS = Shown.size("four.every", 40, 160);
+    /** The interval between two batches of a member under load: four of them make 25 events a second. With 40 they make 100, and need the machine alone. */
+    static final int LOAD_MILLIS = Integer.getInteger("four.every", 160);
 
     private static final long WAIT_MILLIS_MAX = 120_000;
 
@@ -191,8 +190,11 @@ final class Four implements AutoCloseable {
             filledMillis = 0;
             tell("fill " + entries + " " + batch);
             while (filledMillis == 0) {
-                assertThat(running()).as("it runs").isTrue();
-                TimeUnit.MILLISECONDS.sleep(50);
+                long before = Electorate.heightOf(this);
+                TimeUnit.MILLISECONDS.sleep(500);
+                await(
+                        home + " is filled above height " + before,
+                        () -> filledMillis != 0 || Electorate.heightOf(this) > before);
             }
             return filledMillis;
         }
@@ -208,6 +210,12 @@ final class Four implements AutoCloseable {
                 last = now;
                 TimeUnit.MILLISECONDS.sleep(20);
             }
+        }
+
+        /** Waits for a refusal with these words. On a busy machine a node may miss a running neighbour for a while, and give another reason. */
+        String awaitBusy(String words) throws InterruptedException {
+            await(home + " refuses with: " + words, () -> busy.contains(words));
+            return busy;
         }
 
         /** The error output of all its processes. */
@@ -231,7 +239,7 @@ final class Four implements AutoCloseable {
 
         void stop() throws InterruptedException {
             tell("stop");
-            assertThat(process().waitFor(30, TimeUnit.SECONDS))
+            assertThat(process().waitFor(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS))
                     .as("stops in order")
                     .isTrue();
         }
@@ -247,19 +255,11 @@ final class Four implements AutoCloseable {
         for (int i = 1; i <= n; i++) {
             homes.add(folder.resolve("v" + i));
         }
-        this.genesis = NewNetwork.create(homes, "four.test/jitrace", 1);
+        this.genesis = OwnPorts.network(homes, "four.test/jitrace", 1);
         this.operator = homes.get(0).resolve("operators/op1.seed");
         this.everyMillis = everyMillis;
         this.signers = height -> genesis.validatorSet();
         homes.forEach(home -> members.add(new Member(home)));
-        List<Network.Place> places = new ArrayList<>();
-        for (Network.Place place : Network.read(homes.get(0).resolve("chain")).nodes()) {
-            places.add(new Network.Place(place.name(), OwnPorts.next(), OwnPorts.next()));
-        }
-        for (Path home : homes) {
-            Path chain = home.resolve("chain");
-            new Network(Network.read(chain).self(), places).write(chain);
-        }
     }
 
     /** Adds a node and tells its address to all others. */

@@ -15,7 +15,7 @@ import com.jitrace.chain.merkle.StateTree;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.OpenedBatch;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,15 +29,15 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A real process under load is killed with kill -9. Every acknowledged batch must exist afterwards, exactly once, and the state must equal that of
  * a replay.
  */
+@Tag("deep-chain")
 class KillIT {
-    private static final int KILLS = Shown.size("kill.kills", 50, 10);
+    private static final int KILLS = TestSize.of("kill.kills", 50, 10);
     private static final int LINES_MAX = 150;
     private static final int START_MILLIS_MAX = 3_000;
     private static final int EARLY_EVERY = 5;
@@ -51,8 +51,6 @@ class KillIT {
     private Tip tip = new Tip(0, "", -1, com.jitrace.chain.merkle.LogFrontier.EMPTY);
 
     @Test
-    @Tag("show-chain-4")
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void whatWasFinalBeforeAKillIsThereOnceAfterwardsInTheStateOfAReplay() throws Exception {
         long seed = Long.getLong("kill.seed", 20261124);
         Random random = new Random(seed);

@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.checkpoint.Vkey;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Validators are added, removed, replaced and get new keys under load; each is a process. */
+@Tag("deep-chain")
 class MembersIT {
     @TempDir
     Path folder;
 
     @Test
-    @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void validatorsComeGoRotateTheirKeysAndAreReplacedUnderLoad() throws Exception {
         try (Four four = new Four(folder, 4, 200)) {
             Electorate operators = new Electorate(four);
@@ -81,7 +80,6 @@ class MembersIT {
     }
 
     @Test
-    @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void theSuccessorOfTheOnlyValidatorStartsAloneAndGetsASuccessorWhileItRuns() throws Exception {
         try (Four four = new Four(folder, 1, 100)) {
             Electorate operators = new Electorate(four);

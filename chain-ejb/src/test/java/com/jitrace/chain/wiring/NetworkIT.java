@@ -30,11 +30,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three validators and a Byzantine one with the fourth key: what a node reports about them over HTTP. Uses real sockets. */
-@Timeout(300)
+@Tag("deep-chain")
 class NetworkIT {
     private static final String ORIGIN = "liar.test/jitrace";
 
@@ -83,11 +82,10 @@ class NetworkIT {
     }
 
     @Test
-    @Tag("show-four-2")
     void whoSignsTwoRootsForOneSizeIsShownWithBothAndTheOthersGoOnUntilOneIsMissing() throws Exception {
         List<Path> homes =
                 Stream.of("v1", "v2", "v3", "v4").map(folder::resolve).toList();
-        Genesis genesis = NewNetwork.create(homes, ORIGIN, 1);
+        Genesis genesis = OwnPorts.network(homes, ORIGIN, 1);
         Vkey liarKey = genesis.validators().get(1);
         SecretKey secret = SeedFile.read(homes.get(1).resolve("chain/keys/vote.seed"));
         try (ChainNode one = open(homes.get(0));

@@ -1,16 +1,20 @@
 package com.jitrace.chain.wiring;
 
+import com.jitrace.chain.checkpoint.Genesis;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Ports that no test in another JVM takes while a node starts or is stopped. They lie above those that {@link NewNetwork} chooses, and below those
  * of outgoing connections.
  */
-final class OwnPorts {
+public final class OwnPorts {
     private static final int PORTS_FROM = 32_000;
     private static final int PORTS_TO = 32_768;
     private static final int SHARE_PORTS = 48;
@@ -22,7 +26,22 @@ final class OwnPorts {
 
     private OwnPorts() {}
 
-    static synchronized int next() throws IOException {
+    /** Like {@link NewNetwork#create}, with ports of this JVM's share. */
+    public static Genesis network(List<Path> homes, String origin, int operators) throws IOException {
+        Genesis genesis = NewNetwork.create(homes, origin, operators);
+        List<Network.Place> places = new ArrayList<>();
+        for (Network.Place place :
+                Network.read(homes.getFirst().resolve("chain")).nodes()) {
+            places.add(new Network.Place(place.name(), next(), next()));
+        }
+        for (Path home : homes) {
+            Path chain = home.resolve("chain");
+            new Network(Network.read(chain).self(), places).write(chain);
+        }
+        return genesis;
+    }
+
+    public static synchronized int next() throws IOException {
         for (int tries = 1; tries < SHARE_PORTS; tries++) {
             int port = CLAIM.getLocalPort() + 1 + given % (SHARE_PORTS - 1);
             given++;

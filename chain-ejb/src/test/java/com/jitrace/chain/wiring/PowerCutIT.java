@@ -13,7 +13,7 @@ import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.Operators;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -31,19 +31,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Raft's log is torn as by a power cut, again and again. The node starts each time without a hand, and what was final stays. Raft's files are those
  * of the running node, because an orderly stop would write a snapshot and leave nothing to recover.
  */
+@Tag("deep-chain")
 class PowerCutIT {
-    private static final int CUTS = Shown.size("powercut.cuts", 200, 8);
+    private static final int CUTS = TestSize.of("powercut.cuts", 200, 8);
     private static final int ENTRIES_MAX = 60;
     private static final int SECTOR_BYTES = 512;
     private static final int HEADER_BYTES = 8;
-    private static final long FINAL_MILLIS_MAX = 30_000;
+    private static final long FINAL_MILLIS_MAX = 120_000;
 
     @TempDir
     Path home;
@@ -51,8 +51,6 @@ class PowerCutIT {
     private final Map<String, Long> acknowledged = new HashMap<>();
 
     @Test
-    @Tag("show-power-cut")
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aTornRaftLogIsRepairedByTheNodeAndNothingFinalIsMissing() throws Exception {
         long seed = Long.getLong("powercut.seed", 20261223);
         Random random = new Random(seed);

@@ -20,12 +20,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stopped nodes whose folders are changed, and how they start again. */
-@Timeout(180)
+@Tag("deep-chain")
 class RestartIT {
     private static final long WAIT_MILLIS_MAX = 60_000;
 

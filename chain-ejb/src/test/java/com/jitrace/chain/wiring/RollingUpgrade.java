@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Not part of the full set, because it needs the build of a release: {@code platform-ear/acceptance/shows/four-beside} makes one. */
+/** Runs only by its name, because it needs the build of a release: {@code platform-ear/acceptance/shows/rolling-upgrade} makes one. */
 class RollingUpgrade {
     private static final int FINALS_AT_EACH_STEP = 500;
 

@@ -31,14 +31,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two of four real validators vote for one block and two for another. The height cannot be certified, and the operators settle it with the
  * commands.
  */
+@Tag("deep-chain")
 class SettlementIT {
     /** Enough time for elections and repeated questions and proposals. */
     private static final long STANDSTILL_MILLIS = 15_000;
@@ -116,7 +117,6 @@ class SettlementIT {
     }
 
     @Test
-    @Timeout(value = 6, unit = TimeUnit.MINUTES)
     void twoAgainstTwoStandStillUntilTheOperatorsSettleAndAllGoOn() throws Exception {
         try (Four four = new Four(folder, 4, BATCH_MILLIS)) {
             do {

@@ -19,18 +19,18 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Four validators with TLS certificates for votes and for Raft. They must close connections with unknown certificates and connections that stay
  * silent.
  */
-@Timeout(600)
+@Tag("deep-chain")
 class TlsIT {
     private static final long EVERY_MILLIS = 200;
-    private static final int SILENCE_MILLIS_MAX = 20_000;
+    private static final int SILENCE_MILLIS_MAX = 120_000;
     private static final byte[] HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     @TempDir

@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test adds one violation to a small correct set of packages and checks that it is reported. */
-@Tag("show-house-6")
 class FloorPlanTest {
     private static final String SIGN =
             "/** A room. <b>stop</b> */ @NullMarked package %s; import org.jspecify.annotations.NullMarked;";

@@ -19,11 +19,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Content types, caching, methods and errors of the read interface over HTTP. */
-@Timeout(120)
 class LoneServerTest {
     @TempDir
     static Path home;

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.jitrace.chain.node.peer.PeerMessage;
+import com.jitrace.chain.wiring.OwnPorts;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -20,14 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class SocketPeersTest {
     private static final String CHAIN = "c".repeat(64);
-
-    /** Only grows, so that no port is given twice. */
-    private static int nextPort = 20_000 + Math.floorMod(System.nanoTime(), 10_000);
 
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
@@ -35,15 +29,7 @@ class SocketPeersTest {
      * A port below the range of outgoing connections. Connecting to a port of that range while no server listens may connect the socket to itself.
      */
     private static InetSocketAddress free() throws IOException {
-        for (int port = nextPort; port < 32_000; port++) {
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                nextPort = port + 1;
-                return SocketPeers.loopback(socket.getLocalPort());
-            } catch (BindException e) {
-                assertThat(port).isLessThan(31_999);
-            }
-        }
-        throw new IllegalStateException("no free port");
+        return SocketPeers.loopback(OwnPorts.next());
     }
 
     private SocketPeers peers(String self, InetSocketAddress here, String other, InetSocketAddress there)
@@ -55,7 +41,7 @@ class SocketPeersTest {
     }
 
     private String next() throws InterruptedException {
-        String said = heard.poll(30, TimeUnit.SECONDS);
+        String said = heard.poll(120, TimeUnit.SECONDS);
         return said == null ? "nothing" : said;
     }
 

@@ -3,12 +3,12 @@ package com.jitrace.chain.adapter.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Without announcements everything would still work, but each block would wait for a heartbeat. */
-@Timeout(120)
+@Tag("deep-chain")
 class AnnouncementIT {
     @Test
     void followersAreToldOfABodyAndGetItOrderedToo(@TempDir Path home) throws Exception {

@@ -3,9 +3,7 @@ package com.jitrace.chain.adapter.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.node.propose.Ordering;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import com.jitrace.chain.wiring.OwnPorts;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,17 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where Raft listens. */
-@Timeout(60)
 class ListeningTest {
     @TempDir
     Path folder;
 
     private void assertOrders(String host, String listen) throws Exception {
-        int port = freePort(listen);
+        int port = OwnPorts.next();
         try (RatisOrdering ordering = new RatisOrdering(new RatisOrdering.Settings(
                 folder,
                 "ab".repeat(32),
@@ -38,17 +34,10 @@ class ListeningTest {
                 assertThat(ordering.trouble()).isEmpty();
                 TimeUnit.MILLISECONDS.sleep(20);
             }
-            assertThat(ordering.propose(new byte[] {1}).get(30, TimeUnit.SECONDS))
-                    .isTrue();
+            assertThat(ordering.propose(new byte[] {1}).get()).isTrue();
             try (Socket socket = new Socket(listen, port)) {
                 assertThat(socket.isConnected()).isTrue();
             }
-        }
-    }
-
-    private static int freePort(String host) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-            return socket.getLocalPort();
         }
     }
 

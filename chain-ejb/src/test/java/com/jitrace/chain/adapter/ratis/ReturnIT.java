@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real Raft servers. One was removed from the group, asks for votes and is shut down by Raft; then it is added again. */
-@Timeout(120)
+@Tag("deep-chain")
 class ReturnIT {
     @TempDir
     Path home;

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real Raft servers. One was stopped for so long that the others have deleted the log entries that it needs. */
-@Timeout(120)
+@Tag("deep-chain")
 class SnapshotIT {
     private static final int BODY_BYTES = 128 * 1024;
     /** More than Ratis deletes at once, and than lie between two snapshots. */

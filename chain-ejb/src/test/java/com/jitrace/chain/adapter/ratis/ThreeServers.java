@@ -3,9 +3,8 @@ package com.jitrace.chain.adapter.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.node.propose.Ordering;
+import com.jitrace.chain.wiring.OwnPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,15 +27,12 @@ import java.util.concurrent.TimeoutException;
 /** Three real Raft servers, and the entries that each of them delivered. */
 final class ThreeServers implements AutoCloseable {
     static final List<String> NAMES = List.of("v1", "v2", "v3");
-    static final int WAIT_SECONDS_MAX = 30;
-    private static final int PORT_FIRST = 25_000;
-    private static final int PORT_LAST = 25_999;
+    static final int WAIT_SECONDS_MAX = 120;
     private static final int ASK_AGAIN_MILLIS = 50;
 
-    private final Random chance = new Random();
-
     /** One of its own, because servers of another test may run beside these. */
-    private final String chain = HexFormat.of().toHexDigits(chance.nextLong()).repeat(4);
+    private final String chain =
+            HexFormat.of().toHexDigits(new Random().nextLong()).repeat(4);
 
     /** The last body that each was told of. */
     final Map<String, String> announced = new ConcurrentHashMap<>();
@@ -48,35 +44,11 @@ final class ThreeServers implements AutoCloseable {
 
     ThreeServers(Path home) throws IOException {
         this.home = home;
-        choosePorts();
+        for (String name : NAMES) {
+            ports.put(name, OwnPorts.next());
+        }
         for (String name : NAMES) {
             start(name);
-        }
-    }
-
-    /**
-     * Ports below the range of outgoing connections, so that none of these takes the port of a stopped server. By chance, because another test chooses
-     * at the same moment.
-     */
-    private void choosePorts() {
-        for (String name : NAMES) {
-            int port = anyPort();
-            while (ports.containsValue(port) || !isFree(port)) {
-                port = anyPort();
-            }
-            ports.put(name, port);
-        }
-    }
-
-    private int anyPort() {
-        return PORT_FIRST + chance.nextInt(PORT_LAST - PORT_FIRST + 1);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
         }
     }
 

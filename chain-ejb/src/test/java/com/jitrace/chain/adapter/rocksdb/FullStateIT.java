@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a real file system under the state; runs only where this user may mount one. */
+@Tag("deep-chain")
 class FullStateIT {
     private static final int SIZE_MIB = 48;
     /** RocksDB reserves some space, so the first writes on a full disk succeed. */

@@ -94,7 +94,7 @@ class RocksStateTest extends StateStoreContract {
             state.close();
             for (CompletableFuture<Void> reader : readers) {
                 assertThat(reader)
-                        .failsWithin(Duration.ofSeconds(10))
+                        .failsWithin(Duration.ofMinutes(2))
                         .withThrowableThat()
                         .withMessageContaining("its state is closed");
             }

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Fills a real file system of three megabytes; runs only where this user may mount one. The simulated disk covers the same case everywhere else.
  */
+@Tag("deep-chain")
 class FullDiskIT {
     private static final String CHAIN = "a".repeat(64);
 

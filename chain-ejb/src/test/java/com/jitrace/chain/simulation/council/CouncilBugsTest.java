@@ -3,7 +3,11 @@ package com.jitrace.chain.simulation.council;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.simulation.PlantedBug;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,5 +21,15 @@ class CouncilBugsTest {
     @MethodSource("bugs")
     void theLineItChangesStandsThereOnce(PlantedBug bug) throws Exception {
         assertThat(bug.mutant()).contains(bug.instead());
+    }
+
+    @Test
+    void theListInTheDocumentsIsThisList() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/testing.md"))
+                        .lines()
+                        .filter(line -> line.matches("\\| c[0-9]+ \\|.*"))
+                        .map(line -> line.split("\\|")[2].strip()))
+                .containsExactlyElementsOf(
+                        CouncilBugs.all().stream().map(PlantedBug::name).toList());
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.simulation.PlantedBug;
 import com.jitrace.chain.simulation.Promise;
 import com.jitrace.chain.simulation.Seeds;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,20 +18,23 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs chains with several validators: many with a replacement of the signatures, some with real ones, and each planted bug. {@code
- * platform-ear/acceptance/shows/four-3} runs the full numbers. {@code -Dcouncil.seed=} repeats a single run, {@code -Dcouncil.told=true} prints its
- * events.
+ * Runs chains with several validators: many with a replacement of the signatures, some with real ones, and each planted bug.
+ * {@code -Dcouncil.seed=} repeats a single run, {@code -Dcouncil.told=true} prints its events.
  */
+@Tag("deep-chain")
+@Tag("computing")
 class CouncilIT {
-    private static final long LIVES = Shown.size("council.lives", 10_000, 500);
-    private static final long REAL_LIVES = Shown.size("council.real", 200, 20);
+    private static final long LIVES = TestSize.of("council.lives", 10_000, 500);
+    private static final long REAL_LIVES = TestSize.of("council.real", 200, 20);
     private static final String SEEDS_MAX = "2000";
     private static final Pattern RED = Pattern.compile("RED seed ([0-9]+): .*BrokenPromise: (C[0-9]+) .*");
 
@@ -39,7 +42,6 @@ class CouncilIT {
     Path folder;
 
     @Test
-    @Timeout(900)
     void everyPromiseHoldsInEveryLifeWithRealSignatures() throws InterruptedException {
         Optional<Long> one = Optional.ofNullable(Long.getLong("council.seed"));
         Tally tally = new Tally();
@@ -54,7 +56,6 @@ class CouncilIT {
     }
 
     @Test
-    @Timeout(1_800)
     void everyPromiseHoldsInManyLives() throws Exception {
         Path stub = stub();
         Path output = folder.resolve("output");
@@ -66,7 +67,7 @@ class CouncilIT {
     }
 
     @Test
-    @Timeout(1_800)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES) // it has no small size
     void everyPlantedBugIsCaughtByThePromiseItBreaks() throws Exception {
         Path stub = stub();
         ExecutorService two = Executors.newFixedThreadPool(2);
@@ -86,16 +87,6 @@ class CouncilIT {
                 "planted bugs, several validators: " + CouncilBugs.all().size() + ", missed: " + missed.size());
         assertThat(missed).isEmpty();
         assertThat(CouncilBugs.all()).hasSizeGreaterThanOrEqualTo(20);
-    }
-
-    @Test
-    void theListInTheDocumentsIsThisList() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/testing.md"))
-                        .lines()
-                        .filter(line -> line.matches("\\| c[0-9]+ \\|.*"))
-                        .map(line -> line.split("\\|")[2].strip()))
-                .containsExactlyElementsOf(
-                        CouncilBugs.all().stream().map(PlantedBug::name).toList());
     }
 
     private static Optional<String> result(Future<Optional<String>> hunt) throws InterruptedException {

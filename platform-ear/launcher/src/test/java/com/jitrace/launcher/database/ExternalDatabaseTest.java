@@ -43,7 +43,7 @@ class ExternalDatabaseTest {
         Thread late = new Thread(() -> calls.complete(answerLate(port)));
         late.start();
         // what answers here is no database, so that the login fails, but only after the server was there
-        assertThatThrownBy(() -> check(port, Duration.ofSeconds(30))).hasMessageContaining("administrator");
+        assertThatThrownBy(() -> check(port, Duration.ofMinutes(2))).hasMessageContaining("administrator");
         assertThat(calls.get()).isEqualTo(2);
         assertThat(said).hasSize(1);
     }

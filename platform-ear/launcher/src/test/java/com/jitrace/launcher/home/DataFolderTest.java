@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +24,6 @@ class DataFolderTest {
     private final List<String> said = new ArrayList<>();
 
     @Test
-    @Tag("show-house-2")
     void aChildLeftBehindIsStoppedAndALookAlikeIsNot() throws Exception {
         Process foreign = new ProcessBuilder("sleep", "300").start();
         try (DataFolder first = DataFolder.open(root, said::add)) {
@@ -50,7 +48,7 @@ class DataFolderTest {
         assertThat(said).singleElement().asString().contains("stopped mariadbd");
         assertThat(foreign.isAlive()).isTrue();
         foreign.destroy();
-        assertThat(foreign.waitFor(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(foreign.waitFor(2, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test
@@ -103,7 +101,6 @@ class DataFolderTest {
     }
 
     @Test
-    @Tag("show-house-3")
     void aPathTooLongForASocketIsRefusedBeforeAnythingIsWritten() {
         Path deep = root.resolve("x".repeat(100));
         assertThatThrownBy(() -> DataFolder.open(deep, said::add)).hasMessageContaining("too long for a socket");

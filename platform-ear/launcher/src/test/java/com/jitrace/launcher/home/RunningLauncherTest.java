@@ -42,9 +42,9 @@ class RunningLauncherTest {
         assertThat(RunningLauncher.of(root)).isEmpty();
         Identity right = Identity.of("launcher", launcher.pid()).orElseThrow();
         record("launcher", right.pid(), right.startTick(), right.boot());
-        assertThat(RunningLauncher.of(root).orElseThrow().stop(Duration.ofSeconds(10)))
+        assertThat(RunningLauncher.of(root).orElseThrow().stop(Duration.ofMinutes(2)))
                 .isTrue();
-        assertThat(launcher.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(launcher.waitFor(2, TimeUnit.MINUTES)).isTrue();
         assertThat(foreign.isAlive()).isTrue();
         foreign.destroy();
     }

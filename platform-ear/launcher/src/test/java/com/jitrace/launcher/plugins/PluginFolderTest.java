@@ -15,11 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("show-house-4")
 class PluginFolderTest {
     private static final String EXTENSION =
             "package p; public class X implements jakarta.enterprise.inject.spi.Extension { Y y; String[][] z; }";

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.process.Child;
+import com.jitrace.launcher.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -30,9 +32,7 @@ class ClassArchiveTest {
             assertThat(making.ended().get(2, TimeUnit.MINUTES))
                     .as(making.logTail())
                     .isZero();
-            for (int i = 0; i < 100 && first.options().size() == 1; i++) {
-                Thread.sleep(50);
-            }
+            Deadline.await(Duration.ofMinutes(2), () -> first.options().size() > 1);
             assertThat(first.options()).first().asString().startsWith("-XX:SharedArchiveFile=" + folder);
         }
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class ServerCheckTest {
+class ServerCheckIT {
     private static final Login LEAST = new Login("least", "only for this test");
     private static DataFolder folder;
     private static EmbeddedDatabase database;

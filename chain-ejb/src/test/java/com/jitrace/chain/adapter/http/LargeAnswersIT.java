@@ -27,13 +27,13 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A chain of some megabytes, read by anybody. */
-@Timeout(120)
-class LargeAnswersTest {
+@Tag("deep-chain")
+class LargeAnswersIT {
     private static final int LARGE_BLOCKS = 6;
     private static final int ENTRIES = 900;
     private static final int ANSWER_BYTES_MAX = 2 << 20;

@@ -20,13 +20,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A chain is copied while it runs, and the copy goes on without contradicting what the original signed since. */
-@Timeout(120)
-class CopyCommandsTest {
+@Tag("deep-chain")
+class CopyCommandsIT {
     @TempDir
     Path folder;
 

@@ -1,0 +1,13 @@
+package com.jitrace.chain.cli;
+
+import org.junit.jupiter.api.Tag;
+
+/** Changes every byte of a dossier, where {@link DossierCheckTest} takes a sample. */
+@Tag("deep-chain")
+@Tag("computing")
+class EveryDossierByteIT extends DossierCheckTest {
+    @Override
+    int stepBytes() {
+        return 1;
+    }
+}
