@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.rules.FloorPlan;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("show-house-6")
 class WebFloorPlanTest {
     @Test
     void theWebFollowsItsFloorPlan() throws IOException {

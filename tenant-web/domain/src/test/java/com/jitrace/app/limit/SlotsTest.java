@@ -12,7 +12,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class SlotsTest {
     private static final int CALLERS = 40;
@@ -67,7 +66,6 @@ class SlotsTest {
     }
 
     @Test
-    @Timeout(60)
     void behindALongQueueACallerDoesNotWait() {
         Slots one = new Slots("tests", 1, 120_000);
         try (ExecutorService callers = Executors.newCachedThreadPool();

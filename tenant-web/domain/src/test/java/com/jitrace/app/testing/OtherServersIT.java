@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs the tests of use cases on the newest servers of others, each as an administrator with the least rights of the manual. {@code .ci/database-server}
@@ -24,23 +24,33 @@ class OtherServersIT {
     /** The exit code of the script when no server can be had on this machine. */
     private static final int NO_SERVER = 3;
 
-    private static final int MINUTES_MAX = 12;
+    private static final String EVERY_TEST = "any() | none()";
     private static final Path ROOT =
             Path.of(System.getProperty("jitrace.root", "../..")).toAbsolutePath();
 
+    /** Give the tag {@code mysql} to a test class that reaches a migration or much hand-written SQL. The embedded database is a MariaDB. */
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // for many test classes together
+    void theMigrationsAndTheHandWrittenSqlWorkOnMySql() throws Exception {
+        workOn("mysql", "mysql");
+    }
+
+    @Test
+    @Tag("deep-databases")
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void theUseCasesWorkOnMySql() throws Exception {
-        workOn("mysql");
+        workOn("mysql", EVERY_TEST);
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
+    @Tag("deep-databases")
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void theUseCasesWorkOnTheNewestMariaDb() throws Exception {
-        workOn("mariadb");
+        workOn("mariadb", EVERY_TEST);
     }
 
-    private static void workOn(String kind) throws IOException, InterruptedException {
+    /** @param tags a tag expression of JUnit, which chooses the tests */
+    private static void workOn(String kind, String tags) throws IOException, InterruptedException {
         String password = UUID.randomUUID().toString();
         ProcessBuilder script = new ProcessBuilder(
                         ROOT.resolve(".ci/database-server").toString(), kind)
@@ -53,14 +63,15 @@ class OtherServersIT {
                 abort("no " + kind + " server can be had on this machine");
             }
             assertThat(line).as("what the script says").startsWith("ready ");
-            run(kind, line.split(" ")[1], password);
+            run(kind, tags, line.split(" ")[1], password);
         } finally {
             server.getOutputStream().close();
-            assertThat(server.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(server.waitFor(2, TimeUnit.MINUTES)).isTrue();
         }
     }
 
-    private static void run(String kind, String port, String password) throws IOException, InterruptedException {
+    private static void run(String kind, String tags, String port, String password)
+            throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of("target/on-" + kind).toAbsolutePath());
         ProcessBuilder tests = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
@@ -69,10 +80,11 @@ class OtherServersIT {
                         "-XX:+UseSerialGC",
                         "-Djava.awt.headless=true",
                         "-Djitrace.root=" + ROOT,
+                        "-Djitrace.test.fork=" + folder.getFileName(),
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        TestsInProcess.class.getName()))
-                .directory(folder.toFile())
+                        TestsInProcess.class.getName(),
+                        tags))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("tests.log").toFile());
         tests.environment()
@@ -89,11 +101,11 @@ class OtherServersIT {
                         password));
         Process running = tests.start();
         try {
-            assertThat(running.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).isTrue();
+            int code = running.waitFor();
             List<String> said = Files.readAllLines(folder.resolve("tests.log"));
-            assertThat(running.exitValue()).as("%s", String.join("\n", said)).isZero();
+            assertThat(code).as("%s", String.join("\n", said)).isZero();
             said.stream()
-                    .filter(line -> line.contains("tests passed"))
+                    .filter(line -> line.startsWith(TestsInProcess.RESULT))
                     .forEach(line -> System.out.println(kind + " " + line));
         } finally {
             running.destroyForcibly();

@@ -20,6 +20,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -111,22 +112,53 @@ public final class TestApplication {
 
     /** Runs work like a request of a signed-in user. */
     public <T> T as(SignedIn who, Supplier<T> work) {
-        if (!isPresent(who.organisation())) {
-            throw new IllegalStateException(
-                    who.organisationName() + " belongs to a finished test class; make it shared()");
-        }
-        RequestContextController requests = the(RequestContextController.class);
-        Provided provided = the(Provided.class);
-        provided.signIn(who);
-        boolean opened = requests.activate();
-        try {
+        try (Request request = request()) {
+            request.signIn(who);
             return work.get();
-        } finally {
-            if (opened) {
-                requests.deactivate();
-            }
-            provided.signOut();
         }
+    }
+
+    /** Begins a request of a visitor on this thread. */
+    public Request request() {
+        return new Request();
+    }
+
+    /** What a server keeps for one request: its beans and its user. */
+    public final class Request implements AutoCloseable {
+        private final RequestContextController context = the(RequestContextController.class);
+        private final boolean opened = context.activate();
+
+        private Request() {}
+
+        public void signIn(SignedIn who) {
+            if (!isPresent(who.organisation())) {
+                throw new IllegalStateException(
+                        who.organisationName() + " belongs to a finished test class; make it shared()");
+            }
+            the(Provided.class).signIn(who);
+        }
+
+        @Override
+        public void close() {
+            if (opened) {
+                context.deactivate();
+            }
+            the(Provided.class).signOut();
+        }
+    }
+
+    /** Runs work and returns what it cost the database. No other thread may use the application meanwhile. */
+    public DatabaseWork count(Runnable work) {
+        DatabaseWork before = database.workSoFar();
+        work.run();
+        return database.workSoFar().minus(before);
+    }
+
+    /** Settles, and lets a second pass: the state is proved at a published checkpoint, which comes once a second. */
+    public void settleAndPublish() {
+        settle();
+        clock().move(Duration.ofSeconds(1));
+        the(Provided.class).chain().advance();
     }
 
     /** Works until nothing is left to do: runs jobs, signs and certifies decisions, and projects them for every present organisation. */

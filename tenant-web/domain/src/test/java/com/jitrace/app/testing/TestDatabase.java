@@ -25,9 +25,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.hibernate.cfg.AvailableSettings;
 import org.hibernate.engine.transaction.jta.platform.internal.JBossStandAloneJtaPlatform;
@@ -122,6 +124,26 @@ final class TestDatabase {
                 statement.execute("DROP DATABASE `" + name + "`");
             }
         }
+    }
+
+    /** The server's own counters, so that rows which a query reads and does not return count too. Only MariaDB has all of them. */
+    DatabaseWork workSoFar() {
+        Map<String, Long> status = new HashMap<>();
+        try (Connection connection = asAdministrator();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "SHOW GLOBAL STATUS WHERE variable_name IN ('Com_select',"
+                                + " 'Com_insert', 'Com_insert_select', 'Com_update', 'Com_delete', 'Rows_read', 'Handler_write')")) {
+            while (rows.next()) {
+                status.put(rows.getString(1), rows.getLong(2));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("the counters of the database", e);
+        }
+        long read = Objects.requireNonNull(status.remove("Rows_read"), "this server does not count rows");
+        long inserted = Objects.requireNonNull(status.remove("Handler_write"));
+        return new DatabaseWork(
+                status.values().stream().mapToLong(Long::longValue).sum(), read, inserted);
     }
 
     AdministratorLogin login() {

@@ -139,12 +139,19 @@ public final class TestOrganisation {
     }
 
     public SignedIn person(Role role) {
-        return people.computeIfAbsent(role, wanted -> {
-            Accounts accounts = application.the(Accounts.class);
-            String login = wanted == Role.OPERATOR ? Provided.OPERATOR_LOGIN : wanted + "@" + id;
-            TestAccounts.open(accounts, id, login, wanted + " of " + name, wanted);
-            return accounts.byLogin(login).orElseThrow();
-        });
+        return people.computeIfAbsent(
+                role, wanted -> open(wanted == Role.OPERATOR ? Provided.OPERATOR_LOGIN : wanted + "@" + id, wanted));
+    }
+
+    /** A further user with this role, for what needs two persons. */
+    public SignedIn anotherPerson(Role role) {
+        return open(role + "-" + NUMBERS.incrementAndGet() + "@" + id, role);
+    }
+
+    private SignedIn open(String login, Role role) {
+        Accounts accounts = application.the(Accounts.class);
+        TestAccounts.open(accounts, id, login, role + " of " + name, role);
+        return accounts.byLogin(login).orElseThrow();
     }
 
     /** Runs work like a request of this organisation's user with this role. */

@@ -152,10 +152,7 @@ public final class TestWorks {
 
     /** Lets the chain decide; it must refuse nothing of either side. */
     public void settle() {
-        application.settle();
-        // the state is proved at a published checkpoint, which comes once a second
-        application.clock().move(Duration.ofSeconds(1));
-        application.the(Provided.class).chain().advance();
+        application.settleAndPublish();
         for (TestOrganisation side : List.of(maker, supplier)) {
             List<String> refused = application
                     .the(Databases.class)

@@ -13,11 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page about resolver rules must have every rule, and name only tests that exist. */
-@Tag("show-page-5")
 class ResolverRulesTest {
     private static final Path PAGE = Path.of("../../docs/spec/resolver.md");
     private static final Path SUITE =
@@ -25,6 +23,7 @@ class ResolverRulesTest {
     private static final Pattern NAMED = Pattern.compile("`([a-z][A-Za-z0-9]+)`");
     private static final List<Path> TESTS = List.of(
             Path.of("../../platform-ear/acceptance/src/test/java/com/jitrace/acceptance/ResolverIT.java"),
+            Path.of("../web/src/test/java/com/jitrace/app/web/publicpage/ResolverLinksIT.java"),
             Path.of("src/test/java/com/jitrace/app/consumer/resolver/DigitalLinkTest.java"),
             Path.of("src/test/java/com/jitrace/app/consumer/resolver/LinkSetTest.java"),
             Path.of("src/test/java/com/jitrace/app/consumer/resolver/SyntaxConformanceTest.java"));
@@ -61,7 +60,7 @@ class ResolverRulesTest {
         long without = rows.values().stream()
                 .filter(row -> row.contains("nothing is decompressed") || row.contains("there is no"))
                 .count();
-        System.out.println("page-5: rules of a GS1 conformant resolver: " + rules.size() + ", met "
+        System.out.println("resolver: rules of a GS1 conformant resolver: " + rules.size() + ", met "
                 + (rules.size() - notMet - without) + ", without occasion " + without + ", not met " + notMet);
     }
 

@@ -20,11 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks against test vectors and tables of GS1 and others, if they are beside the checkout. */
-@Tag("show-page-5")
 class SyntaxConformanceTest {
     private static final Path FOLDER = Path.of(System.getProperty("jitrace.root", ".."), "../shared/conformance");
     private static final Path VECTORS = FOLDER.resolve("gs1+gs1-syntax-engine/extracted/gs1-ai-dl-vectors.sample.json");
@@ -108,7 +106,7 @@ class SyntaxConformanceTest {
             if (vector.getString("uri", "").equals(SHORT_GTIN)) {
                 assertThat(got).contains("^0100416000336108");
                 System.out.println(
-                        "page-5: read otherwise than in the vectors: " + SHORT_GTIN + ", a GTIN of 12 digits");
+                        "resolver: read otherwise than in the vectors: " + SHORT_GTIN + ", a GTIN of 12 digits");
                 continue;
             }
             judged++;
@@ -172,9 +170,10 @@ class SyntaxConformanceTest {
         long keys = theirs.values().stream()
                 .filter(words -> Arrays.stream(words).anyMatch(word -> word.startsWith("dlpkey")))
                 .count();
-        System.out.println("page-5: GS1 syntax dictionary: " + Identifiers.all().size() + " of " + theirs.size()
-                + " identifiers are known here, each as there; all " + keys
-                + " primary keys are among them; checks of content left out: " + leftOut);
+        System.out.println(
+                "resolver: GS1 syntax dictionary: " + Identifiers.all().size() + " of " + theirs.size()
+                        + " identifiers are known here, each as there; all " + keys
+                        + " primary keys are among them; checks of content left out: " + leftOut);
         assertThat(Identifiers.all().values().stream().filter(ours -> ours.key().isPresent()))
                 .hasSize((int) keys);
     }
@@ -201,7 +200,7 @@ class SyntaxConformanceTest {
                 }
             }
         }
-        System.out.println("page-5: table of the EPC translator: " + rows + " identifiers known to both, " + values
+        System.out.println("resolver: table of the EPC translator: " + rows + " identifiers known to both, " + values
                 + " values that we take fit its expressions");
         assertThat(rows).isGreaterThan(50);
     }
@@ -250,7 +249,7 @@ class SyntaxConformanceTest {
     }
 
     private static void print(Map<String, Integer> counts) {
-        System.out.println("page-5: GS1 syntax engine vectors, all as expected: " + counts + ", together "
+        System.out.println("resolver: GS1 syntax engine vectors, all as expected: " + counts + ", together "
                 + counts.values().stream().mapToInt(Integer::intValue).sum());
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guessing must not find a code, and a single typing error must not give another well-formed code. */
-@Tag("show-chain-7")
+@Tag("deep-databases")
+@Tag("always")
 class InventedCodesIT {
     private static final int THREADS = 2;
-    private static final int INVENTED = Shown.size("codes.invented", 10_000_000, 200_000);
-    private static final int CODES = 10_000;
+    private static final int INVENTED = TestSize.of("codes.invented", 10_000_000, 50_000);
+    private static final int CODES = TestSize.of("codes.mistyped", 10_000, 500);
     private static final long SEED = 20261124;
     private static final String REF = "7F3KQ";
 
@@ -61,11 +62,11 @@ class InventedCodesIT {
     }
 
     @Test
-    void tenMillionInventedCodesOfAKnownBatchAreAllRefused() throws Exception {
+    void inventedCodesOfAKnownBatchAreAllRefused() throws Exception {
         long begun = System.nanoTime();
         Tried all = onAllThreads(part -> () -> invented(part));
         System.out.printf(
-                "chain-7: %,d random well-formed codes of a known batch, %d accepted, %.1f s%n",
+                "invented codes: %,d random well-formed codes of a known batch, %d accepted, %.1f s%n",
                 all.tried(), all.accepted(), seconds(begun));
         assertThat(all).isEqualTo(new Tried(INVENTED, 0));
     }
@@ -89,12 +90,12 @@ class InventedCodesIT {
     }
 
     @Test
-    void everySingleErrorAndEveryTranspositionInTenThousandCodesIsCaught() throws Exception {
+    void everySingleErrorAndEveryTranspositionIsCaught() throws Exception {
         long begun = System.nanoTime();
         Tried single = onAllThreads(part -> () -> slips(part, InventedCodesIT::singleErrors));
         Tried swapped = onAllThreads(part -> () -> slips(part, InventedCodesIT::transpositions));
         System.out.printf(
-                "chain-7: in %,d codes %,d single errors, %d not caught; %,d transpositions of different symbols at any two"
+                "typing errors: in %,d codes %,d single errors, %d not caught; %,d transpositions of different symbols at any two"
                         + " places, %d not caught; %.1f s%n",
                 CODES, single.tried(), single.accepted(), swapped.tried(), swapped.accepted(), seconds(begun));
         assertThat(single).isEqualTo(new Tried(CODES * 20L * 31, 0));

@@ -8,8 +8,10 @@ import com.jitrace.app.testing.TestChannel;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class SummingUpTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 

@@ -7,8 +7,10 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class SearchingTest {
     private static final Searching SEARCHING = TestApplication.running().the(Searching.class);
     private static final TestChannel WINE = TestChannel.of("Clos du Modèle 贺兰");

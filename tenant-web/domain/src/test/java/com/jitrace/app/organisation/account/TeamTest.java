@@ -11,8 +11,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class TeamTest {
     private static final String PASSWORD = "seven plain words of a colleague";
     private static final TestApplication APPLICATION = TestApplication.running();

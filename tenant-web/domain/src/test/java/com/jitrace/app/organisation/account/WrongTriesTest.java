@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class WrongTriesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final SignedIn ADMIN =

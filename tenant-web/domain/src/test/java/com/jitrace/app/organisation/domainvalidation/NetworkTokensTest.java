@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -78,7 +79,7 @@ class NetworkTokensTest {
     private static HttpAnswer read(String answer) throws IOException {
         return HttpAnswer.read(
                 new ByteArrayInputStream(answer.getBytes(StandardCharsets.ISO_8859_1)),
-                System.nanoTime() + 1_000_000_000L);
+                System.nanoTime() + TimeUnit.MINUTES.toNanos(5));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ class ProofsTest {
     @Test
     void onlyTheBeginningOfALongAnswerIsRead() throws IOException {
         byte[] answer = ("HTTP/1.0 200 OK\r\n\r\n" + "x".repeat(100_000)).getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(HttpAnswer.read(new ByteArrayInputStream(answer), System.nanoTime() + 1_000_000_000L)
+        assertThat(HttpAnswer.read(new ByteArrayInputStream(answer), System.nanoTime() + TimeUnit.MINUTES.toNanos(5))
                         .text())
                 .hasSizeBetween(1_000, 16_384);
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A transaction works in the database of one organisation, which cannot be changed before its end. */
-@Tag("show-console-3")
+@Tag("mysql")
 class DatabasesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final OrganisationId ONE =

@@ -3,9 +3,11 @@ package com.jitrace.app.organisation.tenancy;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.jitrace.app.testing.TestApplication;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An older program does not run on tables that a newer one has changed. */
+@Tag("mysql")
 class NewerTablesTest {
     private final TestApplication application = TestApplication.running();
 

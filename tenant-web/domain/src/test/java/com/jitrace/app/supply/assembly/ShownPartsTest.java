@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import org.hibernate.Session;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks on a real database which parts of an item its page shows, and in which condition. */
+@Tag("mysql")
 class ShownPartsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);

@@ -29,8 +29,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class OrderingPartsTest {
     private final TestWorks works = new TestWorks(10);
     private final LocalDate today =

@@ -26,8 +26,10 @@ import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class ScanningPartsTest {
     private static final TestWorks WORKS = new TestWorks(100);
     private static final String TOO_THICK = "QUARANTINE [OUT_OF_TOLERANCE]";

@@ -9,7 +9,7 @@ import com.jitrace.app.sync.projection.OwnedByOne;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.Arrays;
@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A read model with a million relations between parts and items (a tenth in everyday runs): the impact of a lot and the first page of a trace must
- * be found in time. There are 100 lots of 9,000 parts; each of 100,000 assemblies has nine parts from other lots than its neighbours', and goes into
- * one of 100,000 finished items.
+ * A read model with a million relations between parts and items (a tenth in the small size), in which a lot is followed and a trace is read. There
+ * are 100 lots of 9,000 parts; each of 100,000 assemblies has nine parts from other lots than its neighbours', and goes into one of 100,000
+ * finished items.
  */
 class MillionPartsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
@@ -34,14 +34,14 @@ class MillionPartsIT {
     private static final String PARTS = "7F3KQ";
     private static final String ASSEMBLIES = "8F3KQ";
     private static final String FINISHED = "9F3KQ";
-    private static final int ITEMS = Shown.size("parts.items", 100_000, 10_000);
+    private static final int ITEMS = TestSize.of("parts.items", 100_000, 10_000);
     private static final long RELATIONS = ITEMS * 10L;
     private static final int PARTS_EACH = 9;
     private static final int LOTS = 100;
     private static final int LOT_PARTS = ITEMS * PARTS_EACH / LOTS;
     private static final int ROUNDS = 7;
-    private static final long REACH_MILLIS_MAX = Shown.size("parts.reach.millis", 3 * 2_000, 60_000);
-    private static final long PAGE_MILLIS_MAX = Shown.size("parts.page.millis", 3 * 1_000, 60_000);
+    private static final long REACH_MILLIS_MAX = 2_000;
+    private static final long PAGE_MILLIS_MAX = 1_000;
 
     private static final ReadModel model = APPLICATION.the(ReadModel.class);
     private static WhereUsed spread;
@@ -131,70 +131,87 @@ class MillionPartsIT {
     }
 
     @Test
-    @Tag("show-parts-4")
-    void aLotAmongAMillionRelationsIsFollowedInTime() {
+    void aLotIsFollowedIntoEveryItemOnBothLevels() {
         long relations = DATABASES.of(
                 MAKER,
                 session -> session.createQuery("select count(*) from PartUse", Long.class)
                         .getSingleResult());
         assertThat(relations).isEqualTo(RELATIONS);
-        Origin lot = origin(57);
-        long[] millis = new long[ROUNDS];
-        for (int round = 0; round < ROUNDS; round++) {
-            long begin = System.nanoTime();
-            ImpactSummary reach = spread.reach(MAKER, lot);
-            millis[round] = (System.nanoTime() - begin) / 1_000_000;
-            assertThat(reach.parts()).isEqualTo(LOT_PARTS);
-            assertThat(reach.items()).isEqualTo(2L * LOT_PARTS);
-            assertThat(reach.finished()).isEqualTo(LOT_PARTS);
-            assertThat(reach.byStatus().get("consumed")).isEqualTo(LOT_PARTS);
-            assertThat(reach.byStatus().getOrDefault("sold", 0L)
-                            + reach.byStatus().getOrDefault("released", 0L))
-                    .isEqualTo(LOT_PARTS);
-            assertThat(reach.sealed()).isZero();
-            assertThat(reach.held()).isEqualTo(Map.of(PARTY, reach.byStatus().getOrDefault("released", 0L)));
-            assertThat(reach.cut()).isFalse();
-        }
-        long first = millis[0];
-        Arrays.sort(millis);
-        System.out.println(
-                "parts-4: " + RELATIONS + " relations; a lot of " + LOT_PARTS + " parts is in " + 2 * LOT_PARTS
-                        + " items on two levels: first " + first + " ms, median " + millis[ROUNDS / 2] + " ms, worst "
-                        + millis[ROUNDS - 1] + " ms (aim 2,000 ms)");
-        assertThat(millis[ROUNDS - 1]).isLessThanOrEqualTo(REACH_MILLIS_MAX);
+        followALot();
     }
 
     @Test
-    @Tag("show-parts-4")
-    void theFirstPageOfAWalkIsReadInTime() {
-        Origin.Stretch finished = new Origin.Stretch(FINISHED, new Run.Span(4_711, 4_711));
-        walk("forward from a lot", origin(57).items(), kinship::uses, Trace.NODES_MAX);
-        // the assembly and its nine parts
-        walk("back from a finished item", List.of(finished), kinship::parts, 1 + 1 + PARTS_EACH);
+    void aWalkForwardFromALotEndsWithItsFirstPage() {
+        walkForward();
     }
 
-    private static void walk(String what, List<Origin.Stretch> from, Walk.Neighbours neighbours, int nodes) {
+    @Test
+    void aWalkBackFromAFinishedItemFindsItsAssemblyAndParts() {
+        walkBack();
+    }
+
+    @Test
+    @Tag("benchmark")
+    void aLotIsFollowedInTime() {
+        measure("a lot of " + LOT_PARTS + " parts is followed", REACH_MILLIS_MAX, MillionPartsIT::followALot);
+    }
+
+    @Test
+    @Tag("benchmark")
+    void theFirstPageOfAWalkIsReadInTime() {
+        measure("forward from a lot", PAGE_MILLIS_MAX, MillionPartsIT::walkForward);
+        measure("back from a finished item", PAGE_MILLIS_MAX, MillionPartsIT::walkBack);
+    }
+
+    private static void followALot() {
+        ImpactSummary reach = spread.reach(MAKER, origin(57));
+        assertThat(reach.parts()).isEqualTo(LOT_PARTS);
+        assertThat(reach.items()).isEqualTo(2L * LOT_PARTS);
+        assertThat(reach.finished()).isEqualTo(LOT_PARTS);
+        assertThat(reach.byStatus().get("consumed")).isEqualTo(LOT_PARTS);
+        assertThat(reach.byStatus().getOrDefault("sold", 0L) + reach.byStatus().getOrDefault("released", 0L))
+                .isEqualTo(LOT_PARTS);
+        assertThat(reach.sealed()).isZero();
+        assertThat(reach.held()).isEqualTo(Map.of(PARTY, reach.byStatus().getOrDefault("released", 0L)));
+        assertThat(reach.cut()).isFalse();
+    }
+
+    private static void walkForward() {
+        walk(origin(57).items(), kinship::uses, Trace.NODES_MAX);
+    }
+
+    private static void walkBack() {
+        // the item, its assembly and nine parts
+        walk(List.of(new Origin.Stretch(FINISHED, new Run.Span(4_711, 4_711))), kinship::parts, 1 + 1 + PARTS_EACH);
+    }
+
+    private static void walk(List<Origin.Stretch> from, Walk.Neighbours neighbours, int nodes) {
+        Walk walk = Walk.from(from, neighbours, Trace.NODES_MAX);
+        DATABASES.of(MAKER, session -> {
+            for (Walk.Step step : walk.steps()) {
+                Origin.Stretch items = ((Walk.Near) step.found()).items();
+                assertThat(model.state(session, items.ref(), items.span().first())
+                                .status())
+                        .isNotEmpty();
+            }
+            return true;
+        });
+        assertThat(walk.steps()).hasSize(nodes);
+    }
+
+    private static void measure(String what, long millisMax, Runnable work) {
         long[] millis = new long[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();
-            Walk walk = Walk.from(from, neighbours, Trace.NODES_MAX);
-            DATABASES.of(MAKER, session -> {
-                for (Walk.Step step : walk.steps()) {
-                    Origin.Stretch items = ((Walk.Near) step.found()).items();
-                    assertThat(model.state(session, items.ref(), items.span().first())
-                                    .status())
-                            .isNotEmpty();
-                }
-                return true;
-            });
+            work.run();
             millis[round] = (System.nanoTime() - begin) / 1_000_000;
-            assertThat(walk.steps()).hasSize(nodes);
         }
         long first = millis[0];
         Arrays.sort(millis);
-        System.out.println("parts-4: " + what + ": " + nodes + " stops and their states: first " + first
-                + " ms, median " + millis[ROUNDS / 2] + " ms, worst " + millis[ROUNDS - 1] + " ms (aim 1,000 ms)");
-        assertThat(millis[ROUNDS - 1]).isLessThanOrEqualTo(PAGE_MILLIS_MAX);
+        System.out.printf(
+                "%,d relations, %s: first %d ms, median %d ms, worst %d ms (limit %,d ms)%n",
+                RELATIONS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1], millisMax);
+        assertThat(millis[ROUNDS - 1]).as(what).isLessThanOrEqualTo(millisMax);
     }
 
     private static Origin origin(int lot) {

@@ -42,7 +42,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,7 +72,6 @@ class CatenaVehiclesIT {
     private long leaves;
 
     @Test
-    @Tag("show-parts-3")
     void everyRelationIsFoundFromBothEnds() throws IOException {
         Assumptions.assumeTrue(Files.exists(DATA), "the example is not beside the project");
         read();
@@ -111,7 +109,7 @@ class CatenaVehiclesIT {
         assertThat(back).isEqualTo(expected).isEqualTo(forward).isPositive();
         long several =
                 items.keySet().stream().filter(item -> parents(item).size() > 1).count();
-        System.out.println("parts-3: " + items.size() + " items and " + lots.size() + " counted lots; " + back
+        System.out.println("example vehicles: " + items.size() + " items and " + lots.size() + " counted lots; " + back
                 + " relations found back and " + forward + " forward, 0 differences; " + roots().size()
                 + " finished items with " + whole + " parts at all depths; "
                 + several + " items stand in several others in the example, which the chain would refuse");

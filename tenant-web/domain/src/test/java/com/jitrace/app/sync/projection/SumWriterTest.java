@@ -10,8 +10,10 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("mysql")
 class SumWriterTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final OrganisationId ORGANISATION =

@@ -1,0 +1,46 @@
+package com.jitrace.app.web.testing;
+
+import com.jitrace.app.goods.code.Code;
+import jakarta.json.JsonObject;
+import java.util.List;
+
+/** The issued codes of one order, and what a consumer is told about their items. */
+public record Batch(String ref, String product, String gtin, List<String> codes) {
+    /** Well-formed, and never issued. */
+    public static final String UNKNOWN_CODE =
+            Code.withCheck("ZZZZZ00000000000000").value();
+
+    public String code(int index) {
+        return codes.get(index);
+    }
+
+    /** The code with one wrong symbol. */
+    public String mistyped(int index) {
+        String code = code(index);
+        return code.substring(0, 9) + (code.charAt(9) == '7' ? '8' : '7') + code.substring(10);
+    }
+
+    /** Names these items in a request. */
+    public Body items(int first, int last) {
+        return Body.of("batch", ref).and("first", first).and("last", last);
+    }
+
+    public Body all() {
+        return items(0, codes.size() - 1);
+    }
+
+    public JsonObject verdict(int index) {
+        return ApiClient.VISITOR.read("items/" + gtin + "/" + code(index));
+    }
+
+    public String state(int index) {
+        return verdict(index).getString("state");
+    }
+
+    /** The acts of the item's journey, oldest first. */
+    public List<String> acts(int index) {
+        return Reply.rows(verdict(index), "journey").stream()
+                .map(step -> step.getString("act"))
+                .toList();
+    }
+}

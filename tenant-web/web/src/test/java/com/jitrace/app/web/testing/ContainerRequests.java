@@ -1,0 +1,69 @@
+package com.jitrace.app.web.testing;
+
+import com.jitrace.app.organisation.account.SignedInPrincipal;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.security.CallerAuthentication;
+import jakarta.security.enterprise.AuthenticationStatus;
+import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.security.Principal;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Does what a server does before the first filter: opens the request's beans, and asks the product who the caller is. */
+final class ContainerRequests extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        TestApplication application = TestApplication.running();
+        try (TestApplication.Request open = application.request()) {
+            application.the(ContainerServices.class).begin(request);
+            Login login = new Login();
+            application.the(CallerAuthentication.class).validateRequest(request, response, login);
+            if (login.caller instanceof SignedInPrincipal known) {
+                open.signIn(known.signedIn());
+            }
+            chain.doFilter(
+                    new HttpServletRequestWrapper(request) {
+                        @Override
+                        public @Nullable Principal getUserPrincipal() {
+                            return login.caller;
+                        }
+                    },
+                    response);
+        }
+    }
+
+    /** Notes the caller. It wraps nothing, because the product calls only these methods for an API key. */
+    private static final class Login extends HttpMessageContextWrapper {
+        private @Nullable Principal caller;
+
+        Login() {
+            super(null);
+        }
+
+        @Override
+        public boolean isAuthenticationRequest() {
+            return false;
+        }
+
+        @Override
+        public AuthenticationStatus doNothing() {
+            return AuthenticationStatus.NOT_DONE;
+        }
+
+        @Override
+        public AuthenticationStatus notifyContainerAboutLogin(Principal principal, Set<String> roles) {
+            caller = principal;
+            return AuthenticationStatus.SUCCESS;
+        }
+    }
+}

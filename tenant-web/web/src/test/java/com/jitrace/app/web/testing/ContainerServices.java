@@ -1,0 +1,40 @@
+package com.jitrace.app.web.testing;
+
+import com.jitrace.app.web.security.AccountStore;
+import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.node.Node;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import jakarta.security.enterprise.identitystore.IdentityStoreHandler;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Provides the beans that the web gets from its server. */
+@RequestScoped
+class ContainerServices {
+    private @Nullable HttpServletRequest request;
+
+    void begin(HttpServletRequest begun) {
+        request = begun;
+    }
+
+    @Produces
+    @RequestScoped
+    HttpServletRequest request() {
+        return Objects.requireNonNull(request, "no HTTP request on this thread");
+    }
+
+    @Produces
+    static IdentityStoreHandler stores(AccountStore accounts) {
+        return accounts::validate;
+    }
+
+    @Produces
+    @Singleton
+    static ReadInterface chainReads(ChainGateway chain) {
+        return new ReadInterface((Node) chain);
+    }
+}

@@ -1,0 +1,117 @@
+package com.jitrace.app.web.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A brand and the API clients of its people. */
+public final class TestBrand {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static @Nullable TestBrand shared;
+
+    public final TestOrganisation organisation;
+    public final String party;
+    public final ApiClient admin;
+    public final ApiClient secondAdmin;
+    public final ApiClient user;
+    public final ApiClient clerk;
+    private @Nullable TestPartner partner;
+
+    private TestBrand(TestOrganisation organisation) {
+        this.organisation = organisation;
+        party = organisation.party(organisation);
+        admin = ApiClient.of(organisation.person(Role.BRAND_ADMIN));
+        secondAdmin = ApiClient.of(organisation.anotherPerson(Role.BRAND_ADMIN));
+        user = ApiClient.of(organisation.person(Role.BRAND_USER));
+        clerk = ApiClient.of(organisation.person(Role.CLERK));
+    }
+
+    /** The brand for tests that keep to products of their own; making an organisation takes seconds. */
+    public static synchronized TestBrand shared() {
+        if (shared == null) {
+            shared = new TestBrand(TestOrganisation.brand(APPLICATION, "Works").shared());
+        }
+        return shared;
+    }
+
+    /** A brand for one test class, which may use up its licence or count all its rows. */
+    public static TestBrand fresh(String name) {
+        return new TestBrand(TestOrganisation.brand(APPLICATION, name));
+    }
+
+    /** A partner that may handle all goods of this brand everywhere. Tests leave its authorisation as it is. */
+    public synchronized TestPartner partner() {
+        if (partner == null) {
+            partner = newPartner("Merchant");
+            partner.organisation.shared();
+            partner.authorise(TestPartner.scope("receive", "ship", "pack", "sell", "return", "correct"));
+        }
+        return partner;
+    }
+
+    /** A partner for one test class, not yet authorised. */
+    public TestPartner newPartner(String name) {
+        return new TestPartner(this, TestOrganisation.partner(APPLICATION, name, organisation));
+    }
+
+    /** The id of a new product. */
+    public String product(String name) {
+        return organisation.product(name);
+    }
+
+    /** New codes that are not released. */
+    public Batch issued(String product, int count) {
+        String ref = organisation.codes(product, count);
+        APPLICATION.settleAndPublish();
+        List<Code> codes = APPLICATION
+                .the(Databases.class)
+                .of(
+                        organisation.id(),
+                        session ->
+                                APPLICATION.the(CodeLookup.class).codes(session, organisation.id(), ref, 0, count - 1));
+        String gtin = admin.read("batches/" + ref).getString("gtin");
+        return new Batch(ref, product, gtin, codes.stream().map(Code::value).toList());
+    }
+
+    /** New items in the brand's stock. */
+    public Batch released(String product, int count) {
+        Batch batch = issued(product, count);
+        admin.record("releases", batch.all().in("FR-GES"));
+        return batch;
+    }
+
+    /** Asks as one administrator and approves as the other. */
+    public void approved(String path, Body request) {
+        String submission =
+                approve(admin.post(path, request).expect(202).object().getString("approval"));
+        assertThat(admin.read("submissions/" + submission).getString("state")).isEqualTo("FINAL");
+    }
+
+    /** Approves as the second administrator and settles; returns the id of the job or submission that came of it. */
+    public String approve(String approval) {
+        String outcome = decide(secondAdmin, approval).expect(200).object().getString("outcome");
+        APPLICATION.settleAndPublish();
+        return outcome.substring(outcome.indexOf(':') + 1);
+    }
+
+    /** Tries to approve as this person. */
+    public static Reply decide(ApiClient person, String approval) {
+        return person.post("approvals/" + approval + "/decisions", Body.of("approve", true));
+    }
+
+    /** The read model must come out the same when it is projected again from the first block. */
+    public void assertRebuildsTheSame() {
+        APPLICATION.settle();
+        JsonObject before = admin.read("readmodel");
+        assertThat(admin.post("readmodel/rebuild", Body.EMPTY).expect(200).object())
+                .isEqualTo(before);
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.app.web.testing;
+
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.rest.Api;
+import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.SecurityFilter;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Servlet;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.ws.rs.ApplicationPath;
+import java.util.EnumSet;
+import java.util.Set;
+import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
+import org.eclipse.jetty.ee11.servlet.ServletHolder;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.glassfish.jersey.server.ResourceConfig;
+import org.glassfish.jersey.server.ServerProperties;
+import org.glassfish.jersey.servlet.ServletContainer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The product's filters, REST resources and resolver on {@link TestApplication}, served by Jetty on a free port of this machine. It has no Faces, so no
+ * pages. The first test that needs it starts it, and it stops with the process.
+ */
+final class TestSite {
+    static final String API = Api.class.getAnnotation(ApplicationPath.class).value();
+    private static final String HOST = "127.0.0.1";
+    private static @Nullable String url;
+
+    private TestSite() {}
+
+    static synchronized String url() {
+        if (url == null) {
+            try {
+                url = "http://" + HOST + ":" + start(TestApplication.running());
+            } catch (Exception e) {
+                throw new IllegalStateException("the site for tests did not start", e);
+            }
+        }
+        return url;
+    }
+
+    private static int start(TestApplication application) throws Exception {
+        QueuedThreadPool threads = new QueuedThreadPool();
+        threads.setDaemon(true);
+        Server server = new Server(threads);
+        ServerConnector connector = new ServerConnector(server);
+        connector.setHost(HOST);
+        connector.open();
+        server.addConnector(connector);
+        // the security filter answers only at the port of the settings
+        System.setProperty("jitrace.port", String.valueOf(connector.getLocalPort()));
+        server.setHandler(webApplication(application));
+        server.start();
+        return connector.getLocalPort();
+    }
+
+    /** The filters stand in the order of web.xml. */
+    private static ServletContextHandler webApplication(TestApplication application) {
+        ServletContextHandler web = new ServletContextHandler();
+        EnumSet<DispatcherType> requests = EnumSet.of(DispatcherType.REQUEST);
+        web.addFilter(new ContainerRequests(), "/*", requests);
+        web.addFilter(application.the(SecurityFilter.class), "/*", requests);
+        web.addFilter(application.the(Idempotency.class), "/api/*", requests);
+        ResourceConfig resources = new ResourceConfig(Set.copyOf(WebBeans.resourcesAndProviders()))
+                .property(ServerProperties.WADL_FEATURE_DISABLE, true);
+        ServletHolder jersey = new ServletHolder(new ServletContainer(resources));
+        jersey.setInitOrder(1);
+        web.addServlet(jersey, API + "/*");
+        for (Class<? extends Servlet> type : WebBeans.SERVLETS) {
+            ServletHolder servlet = new ServletHolder(application.the(type));
+            for (String path : type.getAnnotation(WebServlet.class).value()) {
+                web.addServlet(servlet, path);
+            }
+        }
+        return web;
+    }
+}

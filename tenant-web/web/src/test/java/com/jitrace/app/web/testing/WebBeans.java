@@ -1,0 +1,87 @@
+package com.jitrace.app.web.testing;
+
+import com.jitrace.app.web.publicpage.ItemServlet;
+import com.jitrace.app.web.publicpage.LinkAnswers;
+import com.jitrace.app.web.publicpage.ResolverServlet;
+import com.jitrace.app.web.rest.Api;
+import com.jitrace.app.web.rest.ChainServlet;
+import com.jitrace.app.web.security.AccountStore;
+import com.jitrace.app.web.security.AnonymousRateLimits;
+import com.jitrace.app.web.security.CallerAuthentication;
+import com.jitrace.app.web.security.CodeGuessLimiter;
+import com.jitrace.app.web.security.HiddenCodeLimiter;
+import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.SecurityFilter;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.servlet.Servlet;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.ext.Provider;
+import java.io.File;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Adds the web's beans to those of the domain, except those that need Faces; Weld finds it as a service. */
+public final class WebBeans implements Extension {
+    private static final String WEB = "com.jitrace.app.web.";
+
+    /** Servlets that are served at the addresses of their annotation. */
+    static final List<Class<? extends Servlet>> SERVLETS =
+            List.of(ItemServlet.class, ResolverServlet.class, ChainServlet.class);
+
+    private static final List<Class<?>> PUBLIC = List.of(
+            ContainerServices.class,
+            AccountStore.class,
+            AnonymousRateLimits.class,
+            CallerAuthentication.class,
+            CodeGuessLimiter.class,
+            HiddenCodeLimiter.class,
+            Idempotency.class,
+            LinkAnswers.class,
+            SecurityFilter.class);
+
+    private static final List<String> PACKAGE_PRIVATE = List.of(
+            "publicpage.GuessDesk", "publicpage.PageMaker", "security.SecurityFilter$Settled", "security.SignInDelay");
+
+    void add(@Observes BeforeBeanDiscovery discovery) {
+        Stream.of(
+                        PUBLIC.stream(),
+                        SERVLETS.stream(),
+                        PACKAGE_PRIVATE.stream().map(WebBeans::load),
+                        resourcesAndProviders().stream(),
+                        classesOf("rest").filter(WebBeans::hasScope))
+                .<Class<?>>flatMap(some -> some)
+                .distinct()
+                .forEach(type -> discovery.addAnnotatedType(type, type.getName()));
+    }
+
+    /** Found by their annotations, as a server finds them for {@link Api}. */
+    static List<Class<?>> resourcesAndProviders() {
+        return Stream.concat(classesOf("rest"), classesOf("security"))
+                .filter(type -> type.isAnnotationPresent(Path.class) || type.isAnnotationPresent(Provider.class))
+                .toList();
+    }
+
+    private static boolean hasScope(Class<?> type) {
+        return Stream.of(type.getAnnotations())
+                .anyMatch(one -> one.annotationType().getPackageName().equals("jakarta.enterprise.context"));
+    }
+
+    private static Stream<Class<?>> classesOf(String room) {
+        File folder = new File("target/classes/" + (WEB + room).replace('.', '/'));
+        return Stream.of(Objects.requireNonNull(folder.list(), folder.toString()))
+                .filter(name -> name.matches("\\w+\\.class"))
+                .sorted()
+                .map(name -> load(room + "." + name.replace(".class", "")));
+    }
+
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName(WEB + name, false, WebBeans.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(name, e);
+        }
+    }
+}
