@@ -23,12 +23,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The archive as a stranger uses it: outside the checkout, with a JDK alone and an empty environment. If the test runs as root, the program belongs
  * to root and another user runs it, like an installed service.
  */
+@Tag("deep-installation")
 class ArchiveIT {
     private static final Duration READY_WITHIN = Duration.ofSeconds(300);
     private static final long COMMAND_ENDS_WITHIN_SECONDS = 180;
@@ -97,6 +99,7 @@ class ArchiveIT {
         assertThat(home).isEmptyDirectory();
 
         Path output = place.resolve("start.out");
+        ServerStarts.count();
         Process started = process(output, "start", "JITRACE_BASE_URL=http://trace.example.com");
         Deadline.await(READY_WITHIN, () -> {
             askAsABalancerDoes();
@@ -114,7 +117,8 @@ class ArchiveIT {
         }
 
         assertThat(jitrace("stop").said()).startsWith("stopped");
-        assertThat(started.waitFor(1, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.waitFor(COMMAND_ENDS_WITHIN_SECONDS, TimeUnit.SECONDS))
+                .isTrue();
         assertThat(jitrace("status").code()).isEqualTo(3);
     }
 

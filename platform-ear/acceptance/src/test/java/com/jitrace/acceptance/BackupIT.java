@@ -7,8 +7,10 @@ import com.jitrace.acceptance.browser.ChromiumFinder;
 import com.jitrace.acceptance.browser.ProofPanel;
 import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.process.Deadline;
 import com.jitrace.launcher.settings.Settings;
 import com.jitrace.launcher.trouble.CannotStart;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import jakarta.json.JsonArray;
@@ -18,20 +20,24 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backup under use, the loss of everything, and a restore on an empty folder. */
-@Tag("show-house-11")
+@Tag("deep-installation")
+@Tag("always")
 class BackupIT {
     private static final Map<String, String> DEMO = Map.of("JITRACE_DEMO", "true");
     private static final int FORK = 2;
+    private static final int ACCEPTED_BEFORE_MIN = 10;
 
     private final List<String> said = new ArrayList<>();
     private final Queue<String> accepted = new ConcurrentLinkedQueue<>();
@@ -73,7 +79,9 @@ class BackupIT {
         assertThat(BackupCommands.restore(settings(home), List.of(file.toString()), this::say))
                 .isEqualTo(1);
         assertThat(said.get(said.size() - 1)).contains("has data already: chain, db");
-        theStartRefusesWithoutTheKey(home);
+        if (TestSize.isFull()) {
+            theStartRefusesWithoutTheKey(home);
+        }
         try (Platform platform = Running.start(home, DEMO)) {
             Client brand = Client.of(platform.url(), "brand-admin");
             assertThat(journey(brand, codes.get(0))).isEqualTo(journey);
@@ -91,9 +99,8 @@ class BackupIT {
             }
             brand.postFinal("/api/v1/sales", sale(codes.get(codes.size() - 1)));
             proofsHoldWithTheNewKeys(platform, brand, codes.getLast());
-            System.out.println(
-                    "house-11: " + before.size() + " accepted before the backup, all final after the restore; "
-                            + accepted.size() + " accepted in all, " + later + " of them after its moment");
+            System.out.println("backup: " + before.size() + " accepted before the backup, all final after the restore; "
+                    + accepted.size() + " accepted in all, " + later + " of them after its moment");
         }
         assertThat(verify(home)).isZero();
         assertThat(verify(home, lost)).isNotEqualTo(FORK);
@@ -118,7 +125,7 @@ class BackupIT {
     /** Returns the submissions that were accepted before the backup began. */
     private List<String> backUpUnderUse(Client brand, List<String[]> codes, Path home, Path file) throws Exception {
         AtomicBoolean done = new AtomicBoolean();
-        Thread use = new Thread(() -> {
+        CompletableFuture<Void> use = CompletableFuture.runAsync(() -> {
             for (int i = 1; i < codes.size() - 1 && !done.get(); i++) {
                 accepted.add(brand.post("/api/v1/sales", sale(codes.get(i)))
                         .getJsonArray("submissions")
@@ -126,15 +133,13 @@ class BackupIT {
                         .toString());
             }
         });
-        use.start();
-        while (accepted.size() < 10) {
-            Thread.onSpinWait();
-        }
+        Deadline.await(Duration.ofMinutes(2), () -> use.isDone() || accepted.size() >= ACCEPTED_BEFORE_MIN);
         List<String> before = List.copyOf(accepted);
         int code = BackupCommands.backup(settings(home), List.of(file.toString()), this::say);
         done.set(true);
         use.join();
         assertThat(code).as(said.toString()).isZero();
+        assertThat(before).hasSizeGreaterThanOrEqualTo(ACCEPTED_BEFORE_MIN);
         return before;
     }
 

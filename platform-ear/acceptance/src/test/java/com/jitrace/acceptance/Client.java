@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.process.Deadline;
 import jakarta.json.Json;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonStructure;
 import jakarta.json.JsonValue;
@@ -20,33 +21,56 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
-/** An API client with the key of one demo user. */
+/** An API client with the key of one user. */
 final class Client {
     private static final Duration FINAL_WITHIN = Duration.ofSeconds(60);
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(120);
     private static final Duration JOB_WITHIN = Duration.ofSeconds(300);
     private static final Set<String> OPEN = Set.of("WAITING", "RUNNING");
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
-    private final String url;
+    private final Site site;
     private final String key;
+    private final UnaryOperator<String> keyOfRole;
 
-    private Client(String url, String key) {
-        this.url = url;
+    private Client(Site site, String key, UnaryOperator<String> keyOfRole) {
+        this.site = site;
         this.key = key;
+        this.keyOfRole = keyOfRole;
     }
 
     /** Waits until the demo is ready, then returns the client for this role. */
     static Client of(String url, String role) {
-        JsonObject demo = demo(url);
-        return new Client(
-                url,
-                demo.getJsonArray("apiKeys").getValuesAs(JsonObject.class).stream()
-                        .filter(k -> k.getString("role").equals(role))
-                        .findFirst()
-                        .orElseThrow()
-                        .getString("key"));
+        JsonArray keys = demo(url).getJsonArray("apiKeys");
+        UnaryOperator<String> keyOfRole = name -> row(keys, "role", name).getString("key");
+        return new Client(() -> url, keyOfRole.apply(role), keyOfRole);
+    }
+
+    static Client of(BrandSite site, String role) {
+        return withKey(site, site.apiKey(role));
+    }
+
+    /** @param key "" for a client without one */
+    static Client withKey(BrandSite site, String key) {
+        return new Client(site, key, site::apiKey);
+    }
+
+    /** The first row of a list that has this value in this field. */
+    static JsonObject row(JsonValue list, String field, String value) {
+        return list.asJsonArray().getValuesAs(JsonObject.class).stream()
+                .filter(row -> row.getString(field).equals(value))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no row has " + field + " " + value + ": " + list));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(site.url() + path)).timeout(ANSWERED_WITHIN);
+        site.headers().forEach(request::header);
+        return key.isEmpty() ? request : request.header("Authorization", "Bearer " + key);
     }
 
     /** The demo's file, once it has items. */
@@ -67,9 +91,7 @@ final class Client {
     HttpResponse<String> send(String method, String path, String contentType, String body)
             throws IOException, InterruptedException {
         return HTTP.send(
-                HttpRequest.newBuilder(URI.create(url + path))
-                        .timeout(Duration.ofSeconds(60))
-                        .header("Authorization", "Bearer " + key)
+                request(path)
                         .header("Content-Type", contentType)
                         .method(method, BodyPublishers.ofString(body))
                         .build(),
@@ -92,6 +114,20 @@ final class Client {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    /** A POST that must succeed with any status; returns the answer, if it has one. */
+    JsonObject done(String path, String body) {
+        HttpResponse<String> answer = tell(path, body);
+        assertThat(answer.statusCode()).as(path + ": " + answer.body()).isBetween(200, 204);
+        return answer.body().isEmpty() ? JsonObject.EMPTY_JSON_OBJECT : (JsonObject) read(answer.body());
+    }
+
+    JsonObject upload(String path, String contentType, byte[] content) throws IOException {
+        HttpResponse<String> answer =
+                Web.send(request(path).header("Content-Type", contentType).POST(BodyPublishers.ofByteArray(content)));
+        assertThat(answer.statusCode()).as(path + ": " + answer.body()).isEqualTo(201);
+        return (JsonObject) read(answer.body());
     }
 
     /** A POST that must be accepted and become final; returns the first answer. */
@@ -157,7 +193,7 @@ final class Client {
     }
 
     private String outcomeOf(String request) {
-        HttpResponse<String> decided = Client.of(url, "brand-admin-2")
+        HttpResponse<String> decided = new Client(site, keyOfRole.apply("brand-admin-2"), keyOfRole)
                 .tell("/api/v1/approvals/" + request + "/decisions", "{\"approve\":true}");
         assertThat(decided.statusCode()).as(decided.body()).isEqualTo(200);
         return ((JsonObject) read(decided.body())).getString("outcome");
@@ -171,12 +207,8 @@ final class Client {
 
     Path fetch(String href) {
         try {
-            HttpResponse<Path> answer = HTTP.send(
-                    HttpRequest.newBuilder(URI.create(url + href))
-                            .timeout(Duration.ofSeconds(120))
-                            .header("Authorization", "Bearer " + key)
-                            .build(),
-                    BodyHandlers.ofFile(Files.createTempFile("codes", "")));
+            HttpResponse<Path> answer =
+                    HTTP.send(request(href).build(), BodyHandlers.ofFile(Files.createTempFile("codes", "")));
             assertThat(answer.statusCode()).as(href).isEqualTo(200);
             return answer.body();
         } catch (IOException e) {
@@ -211,9 +243,7 @@ final class Client {
     HttpResponse<String> sendOnce(String path, String body, String idempotencyKey)
             throws IOException, InterruptedException {
         return HTTP.send(
-                HttpRequest.newBuilder(URI.create(url + path))
-                        .timeout(Duration.ofSeconds(60))
-                        .header("Authorization", "Bearer " + key)
+                request(path)
                         .header("Content-Type", "application/json")
                         .header("Idempotency-Key", idempotencyKey)
                         .POST(BodyPublishers.ofString(body))
@@ -244,12 +274,7 @@ final class Client {
 
     String text(String path) {
         try {
-            HttpResponse<String> answer = HTTP.send(
-                    HttpRequest.newBuilder(URI.create(url + path))
-                            .timeout(Duration.ofSeconds(60))
-                            .header("Authorization", "Bearer " + key)
-                            .build(),
-                    BodyHandlers.ofString());
+            HttpResponse<String> answer = HTTP.send(request(path).build(), BodyHandlers.ofString());
             assertThat(answer.statusCode()).as(path + ": " + answer.body()).isEqualTo(200);
             return answer.body();
         } catch (IOException e) {

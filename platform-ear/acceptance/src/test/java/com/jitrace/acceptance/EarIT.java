@@ -4,21 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.home.DataFolder;
+import com.jitrace.launcher.process.Deadline;
 import com.jitrace.launcher.process.PortHolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deploys the EAR on an unmodified Jakarta EE 11 server (GlassFish); its own administration tool creates the domain, the pool and the deployment. */
-@Tag("ear")
 class EarIT {
     private static final String DOMAIN = "jitrace";
+    private static final Duration READY_WITHIN = Duration.ofMinutes(2);
     private static final int COMMAND_MINUTES_MAX = 5;
 
     private final Path server = Path.of(System.getProperty("jitrace.test.server", "target/server/glassfish8"));
@@ -56,17 +57,19 @@ class EarIT {
                         Running.root()
                                 .resolve("platform-ear/ear/target/jitrace.ear")
                                 .toString());
-                System.out.println("EAR deployed in " + (System.nanoTime() - begun) / 1_000_000 + " ms");
+                System.out.println("ear: deployed in " + (System.nanoTime() - begun) / 1_000_000 + " ms");
                 assertThat(asadmin.remote("list-applications")).contains(DOMAIN).contains("ear");
                 String base = "http://127.0.0.1:" + http;
+                Deadline.await(
+                        READY_WITHIN, () -> Web.get(base + "/health/ready").statusCode() == 200);
                 assertThat(Web.get(base + "/health/ready").body())
                         .contains("\"status\":\"UP\"")
                         .contains("\"database\":\"ok\"")
                         .contains("\"chain\":\"ok\"");
                 assertThat(Web.get(base + "/packs/wine/panel.css").statusCode()).isEqualTo(200);
                 var page = Web.get(base + "/01/09506000134352/21/NOSUCHCODE0000");
-                System.out.println(
-                        "public page: " + page.statusCode() + ", " + page.body().length() + " characters");
+                System.out.println("ear: public page " + page.statusCode() + ", "
+                        + page.body().length() + " characters");
                 assertThat(page.body()).contains("<html");
             } finally {
                 asadmin.local("stop-domain", "--domaindir", domains.toString(), DOMAIN);
@@ -90,6 +93,7 @@ class EarIT {
                 "PATH", "/usr/bin:/bin",
                 "HOME", folder.tmp().toString(),
                 "LC_ALL", "C.UTF-8",
+                "JAVA_TOOL_OPTIONS", Running.SHORT_LIVED,
                 "AS_JAVA", System.getProperty("java.home"),
                 "JAVA_HOME", System.getProperty("java.home"),
                 "JITRACE_HOME", folder.root().toString(),
@@ -116,6 +120,7 @@ class EarIT {
                 .replace("<network-listener port=", "<network-listener address=\"127.0.0.1\" port=")
                 .replace("<hazelcast-runtime-configuration", "<hazelcast-runtime-configuration enabled=\"false\"");
         Files.writeString(config, xml);
+        ServerStarts.count();
         asadmin.local("start-domain", "--domaindir", asadmin.domains.toString(), DOMAIN);
     }
 
@@ -127,15 +132,12 @@ class EarIT {
                 "--restype",
                 "javax.sql.DataSource",
                 DOMAIN);
+        String property = "resources.jdbc-connection-pool.jitrace.property.";
         asadmin.remote(
                 "set",
-                "resources.jdbc-connection-pool.jitrace.property.user="
-                        + database.pool().user());
-        asadmin.remote(
-                "set",
-                "resources.jdbc-connection-pool.jitrace.property.password="
-                        + database.pool().password());
-        asadmin.remote("set", "resources.jdbc-connection-pool.jitrace.property.url=" + database.poolUrl());
+                property + "user=" + database.pool().user(),
+                property + "password=" + database.pool().password(),
+                property + "url=" + database.poolUrl());
         asadmin.remote("create-jdbc-resource", "--connectionpoolid", DOMAIN, "jdbc/jitrace");
         assertThat(asadmin.remote("ping-connection-pool", DOMAIN)).contains("successfully");
     }

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 /** The launcher as a process of its own, like a user starts it, with its output and exit code. */
 final class LauncherProcess implements AutoCloseable {
@@ -24,15 +23,29 @@ final class LauncherProcess implements AutoCloseable {
 
     private final Process process;
     private final Path output;
+    private final Path home;
+    private final boolean fromTemplate;
     private final long begun = System.nanoTime();
 
-    private LauncherProcess(Process process, Path output) {
+    private LauncherProcess(Process process, Path output, Path home, boolean fromTemplate) {
         this.process = process;
         this.output = output;
+        this.home = home;
+        this.fromTemplate = fromTemplate;
     }
 
     /** @param settings by environment name; the port is free unless given */
     static LauncherProcess start(Path home, Map<String, String> settings) throws IOException {
+        boolean fromTemplate = Running.copyDemo(home, settings);
+        Path output = Files.createTempFile("launcher", ".out");
+        ProcessBuilder builder =
+                new ProcessBuilder(command()).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().putAll(environment(home, settings));
+        ServerStarts.count();
+        return new LauncherProcess(builder.start(), output, home, fromTemplate);
+    }
+
+    private static List<String> command() {
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         // background jobs of a shell ignore Ctrl-C, and so do their children; a user's launcher does not
         List<String> command = new ArrayList<>(List.of(
@@ -49,6 +62,10 @@ final class LauncherProcess implements AutoCloseable {
             command.add("-Djitrace.war=" + war);
         }
         command.add("com.jitrace.launcher.Launcher");
+        return command;
+    }
+
+    private static Map<String, String> environment(Path home, Map<String, String> settings) {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "JITRACE_ROOT",
                 Running.root().toString(),
@@ -59,19 +76,18 @@ final class LauncherProcess implements AutoCloseable {
                 "JITRACE_JVM_OPTIONS",
                 Running.SHORT_LIVED));
         environment.putAll(settings);
-        Path output = Files.createTempFile("launcher", ".out");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().putAll(environment);
-        return new LauncherProcess(builder.start(), output);
+        return environment;
     }
 
     /** Waits until everything runs; fails with the output if the launcher ends. */
-    LauncherProcess ready() {
+    LauncherProcess ready() throws IOException {
         Deadline.await(STARTS_WITHIN, () -> !process.isAlive() || said().contains(LAST_LINE));
         assertThat(said()).contains(LAST_LINE);
         System.out.println("launcher: ready after "
                 + Duration.ofNanos(System.nanoTime() - begun).toMillis() + " ms");
+        if (fromTemplate) {
+            DemoTemplate.address(home, url());
+        }
         return this;
     }
 
@@ -97,16 +113,18 @@ final class LauncherProcess implements AutoCloseable {
         signal("KILL", process.pid());
     }
 
-    /** Kills the launcher and all its children with one command, because a launcher that saw a child die would stop the others first. */
-    void killEverything(Path home) throws IOException {
-        List<Long> ids = new ArrayList<>(processes(home).values());
-        ids.add(process.pid());
-        signal("KILL", ids.stream().mapToLong(Long::longValue).toArray());
+    /** Kills the launcher before its children, because a launcher that saw a child die would stop the others in order. */
+    void killEverything() throws IOException {
+        List<ProcessHandle> children = processes(home).values().stream()
+                .flatMap(id -> ProcessHandle.of(id).stream())
+                .toList();
+        process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+        assertThat(exitCode()).as("killed by SIGKILL").isEqualTo(137);
     }
 
-    static void signal(String name, long... pids) {
-        List<String> command = new ArrayList<>(List.of("/bin/kill", "-" + name));
-        LongStream.of(pids).mapToObj(Long::toString).forEach(command::add);
+    static void signal(String name, long pid) {
+        List<String> command = List.of("/bin/kill", "-" + name, Long.toString(pid));
         try {
             assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
         } catch (IOException e) {

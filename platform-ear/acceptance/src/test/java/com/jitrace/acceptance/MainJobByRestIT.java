@@ -2,34 +2,35 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.process.Deadline;
 import jakarta.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The main workflow by REST: from a catalogue file to a recall, with the verdict on one code after every step. */
-@Tag("show-house-7")
 class MainJobByRestIT {
-    private static final String CATALOGUE = "gtin,name,description\n09506000149271,Riesling Terrasse,Dry white wine\n";
+    private static final String CATALOGUE = "gtin,name,description\n%s,Riesling Terrasse,Dry white wine\n";
+
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
 
     @Test
     void oneItemsLifeFromTheCatalogueToTheRecall() throws Exception {
-        Platform platform = SharedDemo.platform();
-        Client brand = Client.of(platform.url(), "brand-admin");
-        Client distributor = Client.of(platform.url(), "distributor");
-        brand.awaitFinal(brand.accepted("/api/v1/products", "text/csv", CATALOGUE));
-        String product = product(brand);
+        Client brand = Client.of(site, "brand-admin");
+        Client distributor = Client.of(site, "distributor");
+        brand.awaitFinal(brand.accepted("/api/v1/products", "text/csv", CATALOGUE.formatted(site.gtin(4))));
+        String product = Client.row(brand.get("/api/v1/products"), "name", "Riesling Terrasse")
+                .getString("id");
         JsonObject ordered = brand.postFinalOrder(product, 1_000);
         String ref = ordered.getString("batch");
         List<String[]> codes = brand.codes(ref);
         assertThat(codes).hasSize(1_000);
         assertThat(brand.exported()).first().asString().contains(ref).endsWith(".csv");
         String[] item = codes.get(7);
-        assertThat(item[3]).isEqualTo(platform.url() + "/01/" + item[1] + "/21/" + item[2]);
+        assertThat(item[3]).isEqualTo(site.url() + "/01/" + item[1] + "/21/" + item[2]);
         assertState(brand, item, "", "NOT_RELEASED");
 
         brand.postFinal("/api/v1/releases", range(ref) + ",\"region\":\"FR-GES\"}");
@@ -82,7 +83,7 @@ class MainJobByRestIT {
         assertThat(error.getString("code")).isEqualTo("capture.sold");
         assertThat(error.getString("subject")).isEqualTo(ref + "/7");
         assertThat(error.getString("detail")).isEqualTo(item[2] + " was sold already.");
-        System.out.println("house-7: a second sale is refused: " + error);
+        System.out.println("main job: a second sale is refused: " + error);
     }
 
     private static void sameKeySameAnswer(Client brand, String ref) throws Exception {
@@ -101,16 +102,8 @@ class MainJobByRestIT {
     private static JsonObject assertState(Client client, String[] item, String query, String state) {
         JsonObject verdict = (JsonObject) client.get("/api/v1/items/" + item[1] + "/" + item[2] + query);
         assertThat(verdict.getString("state")).as(verdict.toString()).isEqualTo(state);
-        System.out.println("house-7: " + state + ": " + verdict.getString("headline"));
+        System.out.println("main job: " + state + ": " + verdict.getString("headline"));
         return verdict;
-    }
-
-    private static String product(Client brand) {
-        return brand.get("/api/v1/products").asJsonArray().getValuesAs(JsonObject.class).stream()
-                .filter(p -> p.getString("gtin").equals("09506000149271"))
-                .findFirst()
-                .orElseThrow()
-                .getString("id");
     }
 
     private static String range(String ref) {

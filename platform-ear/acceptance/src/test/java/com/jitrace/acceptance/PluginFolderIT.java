@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("show-house-4")
+@Tag("deep-installation")
 class PluginFolderIT {
     private static final String THROWS = """
             package bad.thrower;

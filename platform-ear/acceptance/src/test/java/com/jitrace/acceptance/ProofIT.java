@@ -6,12 +6,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.jitrace.acceptance.browser.ChromiumFinder;
-import com.jitrace.launcher.Platform;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.WaitUntilState;
 import java.io.ByteArrayOutputStream;
@@ -28,28 +25,23 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The browser checks a verdict's proof: true answers pass, altered ones fail. */
-@Tag("show-page-3")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProofIT {
     private static final String NO_ED25519 = """
             const own = crypto.subtle.importKey.bind(crypto.subtle);
             crypto.subtle.importKey = (form, key, algorithm, ...rest) => algorithm === 'Ed25519' || algorithm.name === 'Ed25519'
               ? Promise.reject(new DOMException('Unrecognized name.', 'NotSupportedError')) : own(form, key, algorithm, ...rest);
             """;
+    /** The page asks again after a pause when a proof does not fit; an altered answer does not get better by waiting. */
+    private static final String NO_PAUSE = "const later = setTimeout; window.setTimeout = work => later(work, 0);";
+
     private static final String HARNESS = """
             <!DOCTYPE html><title>vectors</title><script type="module">
             import * as verifier from '/static/verifier.js';
@@ -67,56 +59,43 @@ class ProofIT {
     private static final double SHOWN_WITHIN_MILLIS = 20_000;
     private static final double WORK_MILLIS_MAX = 240_000;
 
-    private static Platform platform;
-    private static Playwright playwright;
-    private static Browser browser;
-    private static Client brand;
-    private static Map<String, String> items;
+    private static final List<String> STATES = List.of(
+            "NOT_RELEASED",
+            "OPEN",
+            "MATCH",
+            "MISMATCH",
+            "SOLD",
+            "RECALLED",
+            "CANCELLED",
+            "REPEATED",
+            "UNKNOWN",
+            "MISTYPED");
 
-    @BeforeAll
-    static void start() throws IOException {
-        platform = SharedDemo.platform();
-        brand = Client.of(platform.url(), "brand-admin");
-        items = new TreeMap<>();
-        Client.demo(platform.url()).getJsonArray("items").forEach(value -> {
-            jakarta.json.JsonObject item = value.asJsonObject();
-            items.put(
-                    item.getString("state"),
-                    platform.url() + item.getString("url").replaceFirst("https?://[^/]+", ""));
-        });
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-    }
-
-    private static String item(String state) {
-        return Objects.requireNonNull(items.get(state), state);
-    }
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
 
     /** The result of the panel, in total and for each step. */
     private record Said(String all, Map<String, String> steps, String words) {}
 
     @Test
     void whatIsTrueFitsInEveryState() {
-        for (String state : items.keySet()) {
-            Said said = check(item(state), page -> {}, "");
+        for (String state : STATES) {
+            Said said = check(site.item(state), page -> {}, "");
             assertThat(said.all()).as(state + " " + said).isEqualTo("ok");
-            System.out.println("page-3: " + state + " " + said.steps().keySet() + " fit");
+            System.out.println("proof: " + state + " " + said.steps().keySet() + " fit");
         }
-        assertThat(check(item("UNKNOWN"), page -> {}, "").steps()).containsEntry("absent", "ok");
-        assertThat(check(item("SOLD"), page -> {}, "").steps().keySet())
+        assertThat(check(site.item("UNKNOWN"), page -> {}, "").steps()).containsEntry("absent", "ok");
+        assertThat(check(site.item("SOLD"), page -> {}, "").steps().keySet())
                 .contains(
                         "code", "brand", "state", "journey", "entries", "places", "sheet", "shown", "block", "signed");
-        assertThat(check(item("SOLD") + "?lang=zh-CN", page -> {}, "").words()).contains("证据相符", "流转记录完整", "没有遗漏");
+        assertThat(check(site.item("SOLD") + "?lang=zh-CN", page -> {}, "").words())
+                .contains("证据相符", "流转记录完整", "没有遗漏");
     }
 
     @Test
     void anAnswerThatWasAlteredOnTheWayDoesNotMatch() {
-        String sold = item("SOLD");
+        String sold = site.item("SOLD");
+        assertThat(check(sold, page -> {}, "").all()).as("the answer as it is").isEqualTo("ok");
         Map<String, Consumer<JsonObject>> alterations = new TreeMap<>();
         alterations.put("shown: another state", answer -> answer.addProperty("state", "MATCH"));
         alterations.put("shown: a recall kept back", answer -> answer.addProperty("state", "OPEN"));
@@ -141,12 +120,13 @@ class ProofIT {
         alterations.put("signed: a forged certificate", answer -> resign(answer, Forger.Alteration.FORGED));
         alterations.put("signed: no signature", answer -> resign(answer, Forger.Alteration.NONE));
         alterations.forEach((name, alter) -> {
-            String address = name.contains("recall") ? item("RECALLED") : sold;
-            Said said = check(address, page -> page.route("**/*format=json*", route -> altered(route, alter)), "");
+            String address = name.contains("recall") ? site.item("RECALLED") : sold;
+            Said said =
+                    check(address, page -> page.route("**/*format=json*", route -> altered(route, alter)), NO_PAUSE);
             assertThat(said.all()).as(name + " " + said).isEqualTo("no");
             assertThat(said.steps()).as(name).containsEntry(name.substring(0, name.indexOf(':')), "no");
             assertThat(said.words()).contains("The proof does not match.");
-            System.out.println("page-3: altered, " + name + ": does not match");
+            System.out.println("proof: altered, " + name + ": does not match");
         });
         aWholeForgedChainDoesNotMatch(sold);
         theWordsOnThePageAreHeldAgainstTheProofToo(sold);
@@ -162,10 +142,10 @@ class ProofIT {
                             route -> altered(route, a -> resign(a, Forger.Alteration.OWN_VALIDATOR)));
                     page.route("**/chain/genesis", route -> altered(route, Forger::ownGenesis));
                 },
-                "");
+                NO_PAUSE);
         assertThat(said.all()).isEqualTo("no");
         assertThat(said.steps()).containsEntry("genesis", "no");
-        System.out.println("page-3: altered, a whole chain of one's own: does not match, by the hash of its genesis");
+        System.out.println("proof: altered, a whole chain of one's own: does not match, by the hash of its genesis");
     }
 
     private static void theWordsOnThePageAreHeldAgainstTheProofToo(String address) {
@@ -177,14 +157,14 @@ class ProofIT {
                     route.fulfill(
                             new Route.FulfillOptions().setResponse(response).setBody(body));
                 }),
-                "");
+                NO_PAUSE);
         assertThat(said.steps()).containsEntry("shown", "no");
         assertThat(said.all()).isEqualTo("no");
     }
 
     @Test
     void yesterdaysAnswerIsNotTakenForTheLatest() {
-        Said said = check(item("MATCH"), page -> {}, "const now = Date.now; Date.now = () => now() + 86400000;");
+        Said said = check(site.item("MATCH"), page -> {}, "const now = Date.now; Date.now = () => now() + 86400000;");
         assertThat(said.all()).isEqualTo("none");
         assertThat(said.steps()).containsEntry("age", "none").containsEntry("state", "ok");
         assertThat(said.words()).containsPattern("block is 144\\d minutes old");
@@ -199,8 +179,8 @@ class ProofIT {
                         ", 20\\d\\d", ", 2011")
                 .forEach((words, other) -> {
                     Said said = check(
-                            item("SOLD"),
-                            page -> page.route(item("SOLD"), route -> {
+                            site.item("SOLD"),
+                            page -> page.route(site.item("SOLD"), route -> {
                                 var response = route.fetch();
                                 route.fulfill(new Route.FulfillOptions()
                                         .setResponse(response)
@@ -216,7 +196,7 @@ class ProofIT {
     @Test
     void aProofWithAPartMissingIsNoConfirmation() {
         Said said = check(
-                item("MATCH"),
+                site.item("MATCH"),
                 page -> page.route(
                         "**/*format=json*",
                         route -> altered(route, answer -> proof(answer).add("more", new JsonArray()))),
@@ -224,7 +204,7 @@ class ProofIT {
         assertThat(said.all()).isEqualTo("none");
         assertThat(said.steps()).containsEntry("brand", "none").containsEntry("shown", "none");
         Said none = check(
-                item("MATCH"),
+                site.item("MATCH"),
                 page -> page.route("**/*format=json*", route -> altered(route, answer -> answer.remove("proof"))),
                 "");
         assertThat(none.all()).isEqualTo("none");
@@ -233,7 +213,7 @@ class ProofIT {
     @Test
     void aChangedVerifierIsNotRun() {
         Said said = check(
-                item("MATCH"),
+                site.item("MATCH"),
                 page -> page.route(
                         "**/static/verifier.js",
                         route -> route.fulfill(new Route.FulfillOptions()
@@ -246,35 +226,36 @@ class ProofIT {
     @Test
     void aBrowserWithoutEd25519ChecksWithTheFallback() {
         List<String> asked = new ArrayList<>();
-        Said said = check(item("SOLD"), page -> page.onRequest(r -> asked.add(r.url())), NO_ED25519);
+        Said said = check(site.item("SOLD"), page -> page.onRequest(r -> asked.add(r.url())), NO_ED25519);
         assertThat(said.all()).as(said.toString()).isEqualTo("ok");
         assertThat(asked).anyMatch(url -> url.endsWith("/static/noble-ed25519.js"));
         Said forged = check(
-                item("SOLD"),
+                site.item("SOLD"),
                 page -> page.route(
                         "**/*format=json*",
                         route -> altered(route, answer -> resign(answer, Forger.Alteration.FORGED))),
                 NO_ED25519);
         assertThat(forged.all()).isEqualTo("no");
         List<String> usual = new ArrayList<>();
-        check(item("SOLD"), page -> page.onRequest(r -> usual.add(r.url())), "");
+        check(site.item("SOLD"), page -> page.onRequest(r -> usual.add(r.url())), "");
         assertThat(usual).noneMatch(url -> url.contains("noble"));
         assertThat(usual)
                 .as("the code is not sent to /chain")
                 .filteredOn(url -> url.contains("/chain/"))
                 .allMatch(url -> url.endsWith("/chain/genesis") || url.endsWith("/chain/succession"));
         System.out.println(
-                "page-3: without Ed25519 in the browser the fallback verifies, and refuses a forged certificate");
+                "proof: without Ed25519 in the browser the fallback verifies, and refuses a forged certificate");
     }
 
     @Test
     void aPageThatCameByPlainHttpChecksToo() {
-        Said said = check(item("SOLD"), page -> {}, "delete Crypto.prototype.subtle;");
+        Said said = check(site.item("SOLD"), page -> {}, "delete Crypto.prototype.subtle;");
         assertThat(said.all()).as(said.toString()).isEqualTo("ok");
     }
 
     @Test
     void aPalletsNewestStepCannotBeLeftOutEither() {
+        Client brand = Client.of(site, "brand-admin");
         String product =
                 brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("id");
         String ref = brand.postFinalOrder(product, 4).getString("batch");
@@ -284,21 +265,20 @@ class ProofIT {
         String to = brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
         brand.postFinal("/api/v1/shipments", "{\"unit\":\"" + unit + "\",\"to\":\"" + to + "\"}");
         String[] code = brand.codes(ref).get(2);
-        String address = platform.url() + "/01/" + code[1] + "/21/" + code[2];
+        String address = site.url() + "/01/" + code[1] + "/21/" + code[2];
         Said said = check(address, page -> {}, "");
         assertThat(said.all()).as(said.toString()).isEqualTo("ok");
         Said omitted = check(
                 address,
                 page -> page.route("**/*format=json*", route -> altered(route, answer -> leaveOut(answer, 1))),
-                "");
+                NO_PAUSE);
         assertThat(omitted.steps()).containsEntry("journey", "no");
         Said hidden = check(
                 address,
                 page -> page.route("**/*format=json*", route -> altered(route, a -> last(a.getAsJsonArray("journey")))),
-                "");
+                NO_PAUSE);
         assertThat(hidden.steps()).containsEntry("journey", "no");
-        System.out.println(
-                "page-3: the shipping of a pallet, left out of the journey of an item in it: does not match");
+        System.out.println("proof: the shipping of a pallet, left out of the journey of an item in it: does not match");
     }
 
     @Test
@@ -311,7 +291,7 @@ class ProofIT {
                     .mapToInt(JsonElement::getAsInt)
                     .sum();
             int fallbacks = outcome.get("fallbacks").getAsInt();
-            System.out.println("page-3: golden vectors in the browser: "
+            System.out.println("proof: golden vectors in the browser: "
                     + vectorFiles().size() + " files, " + sum
                     + " checks of " + counts.size() + " kinds, all hold; signatures by the fallback: " + fallbacks
                     + "; proofs of a chain made there, sound and spoiled, judged as they must be: "
@@ -328,7 +308,7 @@ class ProofIT {
                 .version(HttpClient.Version.HTTP_1_1)
                 .build()
                 .send(
-                        HttpRequest.newBuilder(URI.create(platform.url() + "/static/verifier.js"))
+                        HttpRequest.newBuilder(URI.create(site.url() + "/static/verifier.js"))
                                 .build(),
                         BodyHandlers.ofByteArray())
                 .body();
@@ -338,36 +318,36 @@ class ProofIT {
         }
         assertThat(gzipped.size()).isLessThanOrEqualTo(GZIPPED_BYTES_MAX);
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(plain);
-        String page = Web.get(item("SOLD")).body();
+        String page = Web.get(site.item("SOLD")).body();
         assertThat(page)
                 .contains("data-testid=\"verifier-hash\">" + HexFormat.of().formatHex(hash) + "<")
                 .contains("data-verifier=\"sha256-" + Base64.getEncoder().encodeToString(hash) + "\"")
                 .contains("href=\"/static/verifier.js\" download=\"jitrace-verifier.mjs\"");
         String genesis = JsonParser.parseString(
-                        Web.get(platform.url() + "/chain/validators").body())
+                        Web.get(site.url() + "/chain/validators").body())
                 .getAsJsonObject()
                 .get("chainId")
                 .getAsString();
         assertThat(page).contains("data-testid=\"genesis\">" + genesis + "<").doesNotContain("<script>");
-        System.out.println("page-3: the verifier as served: " + gzipped.size() + " bytes gzipped, " + plain.length
+        System.out.println("proof: the verifier as served: " + gzipped.size() + " bytes gzipped, " + plain.length
                 + " plain, SHA-256 " + HexFormat.of().formatHex(hash));
     }
 
-    /** The last test, because it uses up the free guesses of this address. */
+    /** It has a client address of its own, because it uses up the free guesses. */
     @Test
-    @Order(Integer.MAX_VALUE)
     void aReaderOfManyUnknownCodesPaysForEachWithNewWork() {
-        try (BrowserContext context = browser.newContext()) {
+        try (BrowserContext context = site.newContext(site.browser())) {
+            context.setExtraHTTPHeaders(ClientAddresses.header(ClientAddresses.next()));
             context.addInitScript("delete Crypto.prototype.subtle;");
             context.setDefaultTimeout(WORK_MILLIS_MAX);
             Page page = context.newPage();
-            page.navigate(platform.url() + "/console/signin.xhtml");
+            page.navigate(site.url() + "/console/signin.xhtml");
             List<?> codes = (List<?>)
                     page.evaluate(
                             "import('/static/verifier.js').then(v => [...'0123456789AB'].map(s => s.padStart(19, 'Z')).map(c => c + v.check(c)))");
             for (Object code : codes) {
                 page.navigate(
-                        platform.url() + "/c/" + code, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+                        site.url() + "/c/" + code, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
                 page.waitForSelector("[data-state=UNKNOWN]");
             }
             assertThat(page.url()).contains("&work=");
@@ -375,7 +355,8 @@ class ProofIT {
     }
 
     private static Said check(String address, Consumer<Page> prepare, String script) {
-        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions().setViewportSize(320, 640))) {
+        try (BrowserContext context =
+                site.newContext(site.browser(), new Browser.NewContextOptions().setViewportSize(320, 640))) {
             if (!script.isEmpty()) {
                 context.addInitScript(script);
             }
@@ -404,7 +385,7 @@ class ProofIT {
     }
 
     private static JsonObject vectors(String script) throws IOException {
-        try (BrowserContext context = browser.newContext()) {
+        try (BrowserContext context = site.newContext(site.browser())) {
             if (!script.isEmpty()) {
                 context.addInitScript(script);
             }
@@ -420,7 +401,7 @@ class ProofIT {
                 page.route("**/harness/" + module, route -> answer(route, "text/javascript", source));
             }
             page.route("**/harness/files.json", route -> answer(route, "application/json", files.toString()));
-            page.navigate(platform.url() + "/harness/");
+            page.navigate(site.url() + "/harness/");
             page.waitForFunction("() => window.outcome");
             return JsonParser.parseString(String.valueOf(page.evaluate("() => JSON.stringify(window.outcome)")))
                     .getAsJsonObject();

@@ -18,7 +18,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("show-house-3")
+@Tag("deep-installation")
 class RefusedStartIT {
     @Test
     void aPortInUseIsNamedWithItsHolder() throws IOException {

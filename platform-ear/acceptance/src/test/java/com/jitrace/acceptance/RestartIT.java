@@ -11,11 +11,12 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("show-house-2")
+@Tag("deep-installation")
 class RestartIT {
     private static final Map<String, String> NO_SETTINGS = Map.of();
 
@@ -77,7 +78,8 @@ class RestartIT {
         long begun = System.nanoTime();
         running.interrupt();
         assertThat(running.exitCode()).isEqualTo(130);
-        System.out.println("Ctrl-C: all down after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
+        System.out.println(
+                "restart: Ctrl-C stopped everything after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
         assertThat(running.said()).endsWith("[jitrace] stopped\n");
         assertNoneAlive(ids);
     }
@@ -123,10 +125,12 @@ class RestartIT {
     }
 
     private static void figures(Path home) throws IOException {
-        for (var process : LauncherProcess.processes(home).entrySet()) {
-            for (String line : Files.readAllLines(Path.of("/proc/" + process.getValue() + "/status"))) {
+        Map<String, Long> ids = LauncherProcess.processes(home);
+        // not the process that archives the server's classes, which may end at any moment
+        for (String name : List.of("micro", "mariadbd")) {
+            for (String line : Files.readAllLines(Path.of("/proc/" + ids.get(name) + "/status"))) {
                 if (line.startsWith("VmRSS")) {
-                    System.out.println("memory of " + process.getKey() + ": " + line);
+                    System.out.println("restart: memory of " + name + ": " + line);
                 }
             }
         }

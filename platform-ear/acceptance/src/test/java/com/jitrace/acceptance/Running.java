@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Starts the product inside the test's process, on a free port and with a folder of its own. */
 public final class Running {
@@ -18,7 +19,23 @@ public final class Running {
 
     private static final Map<String, String> DEMO = Map.of("JITRACE_DEMO", "true");
 
+    /** Settings that a copy of the demo's data can be started with. */
+    private static final List<String> NOT_IN_THE_DATA = List.of(
+            "JITRACE_HEAP_MB",
+            "JITRACE_JVM_OPTIONS",
+            "JITRACE_PROXIES",
+            "JITRACE_DEMO_PARTS",
+            "JITRACE_MAIL_SERVER",
+            "JITRACE_MAIL_FROM");
+
+    private static final List<Path> HOMES = new CopyOnWriteArrayList<>();
+
     private Running() {}
+
+    /** The data folders that tests of this process have made. */
+    static List<Path> homes() {
+        return List.copyOf(HOMES);
+    }
 
     private static String environment(String name) {
         return System.getenv().getOrDefault(name, "");
@@ -35,6 +52,7 @@ public final class Running {
     public static Path newHome(String name) throws IOException {
         Path parent = Files.createDirectories(root().resolve("work/t"));
         Path home = Files.createTempDirectory(parent, name);
+        HOMES.add(home);
         if (!Boolean.getBoolean("jitrace.keep")) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(home)));
         }
@@ -54,24 +72,33 @@ public final class Running {
      * database is the embedded one, or the one that JITRACE_DB_URL and its companions name in this process's environment.
      */
     public static Platform start(Path home, Map<String, String> settings) {
-        Map<String, String> ofData = new HashMap<>(settings);
-        ofData.keySet().removeAll(List.of("JITRACE_HEAP_MB", "JITRACE_JVM_OPTIONS", "JITRACE_PROXIES"));
-        if (!ofData.equals(DEMO)
-                || Files.exists(home.resolve("db"))
-                || !environment("JITRACE_DB_URL").isEmpty()) {
-            return launch(home, settings);
-        }
         try {
-            DemoTemplate.copyTo(home, empty -> launch(empty, DEMO));
+            boolean copied = copyDemo(home, settings);
             Platform platform = launch(home, settings);
-            DemoTemplate.address(home, platform.url());
+            if (copied) {
+                DemoTemplate.address(home, platform.url());
+            }
             return platform;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    /** Fills a new folder from the template if these settings would seed the same data; returns whether it did. */
+    static boolean copyDemo(Path home, Map<String, String> settings) throws IOException {
+        Map<String, String> ofData = new HashMap<>(settings);
+        ofData.keySet().removeAll(NOT_IN_THE_DATA);
+        if (!ofData.equals(DEMO)
+                || Files.exists(home.resolve("db"))
+                || !environment("JITRACE_DB_URL").isEmpty()) {
+            return false;
+        }
+        DemoTemplate.copyTo(home, empty -> launch(empty, DEMO));
+        return true;
+    }
+
     private static Platform launch(Path home, Map<String, String> settings) {
+        ServerStarts.count();
         Map<String, String> all = new HashMap<>(Map.of(
                 "JITRACE_ROOT",
                 root().toString(),

@@ -1,12 +1,12 @@
 package com.jitrace.acceptance;
 
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 
-/** Pictures for people to look at, in target/screenshots. They are taken in a run by tag or with {@code -Dpictures=1}. */
+/** Pictures for people to look at, in target/screenshots. They are taken in the full size or with {@code -Dpictures=1}. */
 public final class Screenshots {
-    private static final boolean WANTED = Shown.size("pictures", 1, 0) == 1;
+    private static final boolean WANTED = TestSize.of("pictures", 1, 0) == 1;
     private static final Path FOLDER = Path.of("target/screenshots");
 
     private Screenshots() {}

@@ -2,8 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,16 +10,15 @@ import java.net.ConnectException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,12 +27,16 @@ import org.junit.jupiter.api.Test;
  * Ends the system during submissions, by turns with SIGKILL for all processes and with SIGTERM for the launcher: every acknowledged submission must be
  * on the chain exactly once, and the read model must be correct. A stop also answers each request that the server has taken.
  */
-@Tag("show-house-9")
-@Tag("show-console-5")
+@Tag("deep-installation")
+@Tag("always")
 class SubmissionsSurviveIT {
-    private static final int A_ROUND = 50;
-    private static final int ENDS = Shown.size("survive.kills", 40, 2);
+    private static final int ENDS = TestSize.of("survive.kills", 40, 1);
+    /** A single round is longer, so that the clients are not through with it before the kill arrives. */
+    private static final int A_ROUND = ENDS == 1 ? 200 : 50;
+
     private static final int SUBMISSIONS = A_ROUND * ENDS;
+    private static final int SENT_BEFORE_THE_END_MIN = 5;
+    private static final int SENT_BEFORE_THE_END_MAX = 45;
     private static final int CLIENTS = 4;
     private static final long SEED = 20;
 
@@ -48,7 +50,7 @@ class SubmissionsSurviveIT {
     void nothingAcknowledgedIsLostAndNothingHappensTwice() throws Exception {
         Random moments = new Random(SEED);
         for (int end = 0; end < ENDS; end++) {
-            int endAfter = 5 + moments.nextInt(A_ROUND - 10);
+            int endAfter = moments.nextInt(SENT_BEFORE_THE_END_MIN, SENT_BEFORE_THE_END_MAX);
             try (LauncherProcess running =
                     LauncherProcess.start(home, Map.of("JITRACE_DEMO", "true")).ready()) {
                 Client brand = Client.of(running.url(), "brand-admin");
@@ -77,7 +79,7 @@ class SubmissionsSurviveIT {
                     soldWithoutWord += sales;
                 }
             }
-            System.out.println("console-5: " + ENDS + " ends under " + SUBMISSIONS + " submissions: "
+            System.out.println("kills-under-load: " + ENDS + " ends under " + SUBMISSIONS + " submissions: "
                     + acknowledged.size() + " acknowledged, all final and once; " + soldWithoutWord
                     + " more were durable without their answer having arrived; 0 lost, 0 twice");
             theRebuiltReadModelIsEqual(brand);
@@ -87,7 +89,7 @@ class SubmissionsSurviveIT {
     /** Four clients sell the items of one round; after a number of requests the system is stopped or killed. */
     private void submitUntilTheEnd(LauncherProcess running, Client brand, int first, int endAfter, boolean stopped)
             throws Exception {
-        AtomicInteger sent = new AtomicInteger();
+        CountDownLatch sent = new CountDownLatch(endAfter);
         refused = false;
         unanswered.clear();
         ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
@@ -97,15 +99,14 @@ class SubmissionsSurviveIT {
                 if (!refused) {
                     sell(brand, item, codes.get(item)[2]);
                 }
-                sent.incrementAndGet();
+                sent.countDown();
             });
         }
-        assertThat(Deadline.await(Duration.ofSeconds(120), () -> sent.get() >= endAfter))
-                .isTrue();
+        sent.await();
         if (stopped) {
             running.close();
         } else {
-            running.killEverything(home);
+            running.killEverything();
         }
         clients.shutdown();
         assertThat(clients.awaitTermination(120, TimeUnit.SECONDS)).isTrue();
@@ -139,8 +140,8 @@ class SubmissionsSurviveIT {
             JsonObject after = (JsonObject) Client.read(answer.body());
             if (before.getInt("height") == after.getInt("height")) {
                 assertThat(after.getString("digest")).isEqualTo(before.getString("digest"));
-                System.out.println("console-5: read model rebuilt to height " + after.getInt("height") + ", digest "
-                        + after.getString("digest"));
+                System.out.println("kills-under-load: read model rebuilt to height " + after.getInt("height")
+                        + ", digest " + after.getString("digest"));
                 return;
             }
         }

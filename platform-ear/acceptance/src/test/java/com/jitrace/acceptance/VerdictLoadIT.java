@@ -23,24 +23,24 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures verdicts under load from a separate process: first at a constant rate, then at the highest possible rate, compared with an empty resource
- * of the same application. The default is small; the full run has ten million codes and 200 verdicts a second for a minute (-Djitrace.load.batches,
+ * of the same application. It has ten million codes and 200 verdicts a second for a minute (smaller with -Djitrace.load.batches,
  * .codes, .rate, .seconds, .closed).
  */
-@Tag("show-page-6")
+@Tag("benchmark")
 class VerdictLoadIT {
-    private static final int BATCHES = Integer.getInteger("jitrace.load.batches", 1);
-    private static final int CODES = Integer.getInteger("jitrace.load.codes", 40_000);
-    private static final int PER_SECOND = Integer.getInteger("jitrace.load.rate", 10);
-    private static final int SECONDS = Integer.getInteger("jitrace.load.seconds", 10);
-    private static final int CLOSED_SECONDS = Integer.getInteger("jitrace.load.closed", 3);
-    private static final int WARM_UP_SECONDS = Integer.getInteger("jitrace.load.warm", 3);
+    private static final int BATCHES = Integer.getInteger("jitrace.load.batches", 10);
+    private static final int CODES = Integer.getInteger("jitrace.load.codes", 1_000_000);
+    private static final int PER_SECOND = Integer.getInteger("jitrace.load.rate", 200);
+    private static final int SECONDS = Integer.getInteger("jitrace.load.seconds", 60);
+    private static final int CLOSED_SECONDS = Integer.getInteger("jitrace.load.closed", 20);
+    private static final int WARM_UP_SECONDS = Integer.getInteger("jitrace.load.warm", 60);
     /** In all batches together. */
     private static final int SAMPLED = Math.min(20_000, BATCHES * CODES / 2);
 
     private static final long SEED = 6;
     private static final double P99_MILLIS_TARGET = 300;
-    /** The default only detects a blocked server, because other builds may use the machine; the full run sets the real limit. */
-    private static final double P99_MILLIS_MAX = Double.parseDouble(System.getProperty("jitrace.load.p99", "20000"));
+    /** Wider than the target, because hosts vary. */
+    private static final double P99_MILLIS_MAX = 1_000;
 
     private static final int LOADS_MINUTES_MAX = 15;
 
@@ -115,7 +115,7 @@ class VerdictLoadIT {
         for (int i = 0; i < BATCHES; i++) {
             questions.addAll(issued.batch(CODES, SAMPLED / BATCHES, SEED + i));
             System.out.printf(
-                    "page-6: %,d codes issued, half of each batch moved, %,d drawn; %d s%n",
+                    "verdict load: %,d codes issued, half of each batch moved, %,d drawn; %d s%n",
                     (i + 1L) * CODES, questions.size() / 2, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
         }
         // neighbours in the file belong to the same batch, unlike real requests
@@ -160,10 +160,10 @@ class VerdictLoadIT {
     private static void print(Map<String, String> measured) {
         measured.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(entry -> System.out.println("page-6 " + entry.getKey() + " " + entry.getValue()));
+                .forEach(entry -> System.out.println("verdict load " + entry.getKey() + " " + entry.getValue()));
         double p99 = number(measured, "even.all.p99");
         System.out.printf(
-                "page-6: %,d issued codes, %d answers/s for %d s (verdicts and pages 1:1): p50 %s, p90 %s, p99 %s, max %s ms;"
+                "verdict load: %,d issued codes, %d answers/s for %d s (verdicts and pages 1:1): p50 %s, p90 %s, p99 %s, max %s ms;"
                         + " target p99 <= %.0f ms: %s%n",
                 (long) BATCHES * CODES,
                 PER_SECOND,
@@ -175,13 +175,13 @@ class VerdictLoadIT {
                 P99_MILLIS_TARGET,
                 p99 <= P99_MILLIS_TARGET ? "met" : "MISSED");
         System.out.printf(
-                "page-6: processor time an answer at that rate: server %s ms, database %s ms, load %s ms; load average %s%n",
+                "verdict load: processor time an answer at that rate: server %s ms, database %s ms, load %s ms; load average %s%n",
                 measured.get("even.cpu.server"),
                 measured.get("even.cpu.database"),
                 measured.get("even.cpu.load"),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         System.out.printf(
-                "page-6: the most per second: %s verdicts, %s pages, %s of an empty resource; ratio %.2f and %.2f%n",
+                "verdict load: the most per second: %s verdicts, %s pages, %s of an empty resource; ratio %.2f and %.2f%n",
                 measured.get("most.verdict"),
                 measured.get("most.page"),
                 measured.get("most.empty"),

@@ -2,6 +2,8 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.launcher.database.EmbeddedDatabase;
+import com.jitrace.launcher.home.DataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,14 +16,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What plain SQL can reach in the databases of other organisations: on the embedded MariaDB, or on the server that JITRACE_DB_URL and its companions
  * name.
  */
-@Tag("show-console-3")
 class WallsIT {
     private static final String CONTROL = "jitracecontrol";
     private static final List<String> SETTINGS = List.of(
@@ -42,26 +42,39 @@ class WallsIT {
             }
         });
         Path home = Running.newHome("walls");
-        try (LauncherProcess running = LauncherProcess.start(home, settings).ready()) {
-            Client.demo(running.url());
-            String url = settings.getOrDefault("JITRACE_DB_URL", "jdbc:mysql" + running.word("jdbc:mysql"));
-            Map<String, List<String>> tables = tables(url, home, settings);
-            List<String> organisations = tables.keySet().stream()
-                    .filter(name -> name.startsWith("jt") || name.equals(CONTROL))
-                    .toList();
-            assertThat(organisations).hasSizeGreaterThan(3).contains(CONTROL);
-            if (settings.containsKey("JITRACE_DB_CA")) {
-                everyConnectionOfTheServersPoolIsEncrypted(url, home, settings);
+        if (settings.containsKey("JITRACE_DB_URL")) {
+            try (LauncherProcess running = LauncherProcess.start(home, settings).ready()) {
+                Client.demo(running.url());
+                eachRoleIsWalledIn(settings.get("JITRACE_DB_URL"), home, settings);
             }
-            try (Connection pool = login(url, home, settings, "jitrace_app", "USER", "PASSWORD", "database-pool")) {
-                withoutARoleNothingIsThere(pool, tables);
-                int refused = 0;
-                for (String role : organisations) {
-                    refused += onlyItsOwn(pool, role, tables);
-                }
-                System.out.println("console-3: " + version(pool) + ": " + organisations.size() + " roles, " + refused
-                        + " tables of others refused, 0 read");
+        } else {
+            // the template has the roles and grants as the product made them, so the database alone is enough
+            assertThat(Running.copyDemo(home, settings)).isTrue();
+            try (DataFolder folder = DataFolder.open(home, System.out::println);
+                    EmbeddedDatabase database = EmbeddedDatabase.start(folder)) {
+                eachRoleIsWalledIn(database.url(), home, settings);
             }
+        }
+    }
+
+    private static void eachRoleIsWalledIn(String url, Path home, Map<String, String> settings)
+            throws SQLException, IOException {
+        Map<String, List<String>> tables = tables(url, home, settings);
+        List<String> organisations = tables.keySet().stream()
+                .filter(name -> name.startsWith("jt") || name.equals(CONTROL))
+                .toList();
+        assertThat(organisations).hasSizeGreaterThan(3).contains(CONTROL);
+        if (settings.containsKey("JITRACE_DB_CA")) {
+            everyConnectionOfTheServersPoolIsEncrypted(url, home, settings);
+        }
+        try (Connection pool = login(url, home, settings, "jitrace_app", "USER", "PASSWORD", "database-pool")) {
+            withoutARoleNothingIsThere(pool, tables);
+            int refused = 0;
+            for (String role : organisations) {
+                refused += onlyItsOwn(pool, role, tables);
+            }
+            System.out.println("walls: " + version(pool) + ": " + organisations.size() + " roles, " + refused
+                    + " tables of others refused, 0 read");
         }
     }
 
@@ -74,7 +87,7 @@ class WallsIT {
                     administrator,
                     "SELECT connection_type FROM performance_schema.threads WHERE processlist_user = 'jitrace_app'");
             assertThat(kinds).isNotEmpty().containsOnly("SSL/TLS");
-            System.out.println("console-3: " + kinds.size() + " connections of the server's pool, all by TLS");
+            System.out.println("walls: " + kinds.size() + " connections of the server's pool, all by TLS");
         }
     }
 

@@ -8,25 +8,27 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/** An HTTP client for pages that need neither a browser nor an account. */
+/** An HTTP client for pages that need no browser. */
 final class Web {
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(120);
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private Web() {}
 
     static HttpResponse<String> get(String url) {
         try {
-            return HTTP.send(
-                    HttpRequest.newBuilder(URI.create(url))
-                            .timeout(Duration.ofSeconds(30))
-                            .build(),
-                    BodyHandlers.ofString());
+            return send(HttpRequest.newBuilder(URI.create(url)));
         } catch (IOException e) {
             throw new AssertionError("no answer from " + url, e);
+        }
+    }
+
+    static HttpResponse<String> send(HttpRequest.Builder request) throws IOException {
+        try {
+            return HTTP.send(request.timeout(ANSWERED_WITHIN).build(), BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError(e);
+            throw new IOException(e);
         }
     }
 }

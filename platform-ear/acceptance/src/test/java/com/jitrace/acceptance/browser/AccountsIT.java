@@ -5,63 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.jitrace.acceptance.Running;
-import com.jitrace.app.organisation.mail.SmtpServer;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people do with their accounts, in a browser, with a mail server. */
 class AccountsIT {
     private static final String PASSWORD = "four words that do not rhyme";
-    private static final SmtpServer MAIL = new SmtpServer();
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
 
-    @BeforeAll
-    static void start() throws IOException {
-        // as options of the server, so that the demo's data are copied and not made anew
-        site = DemoSite.open(
-                "accounts",
-                Map.of(
-                        "JITRACE_JVM_OPTIONS",
-                        Running.SHORT_LIVED
-                                + " -Djitrace.proxies=127.0.0.1 -Djitrace.mail.from=trace@demo.example -Djitrace.mail.server="
-                                + MAIL.url()));
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        playwright.close();
-        site.close();
-        MAIL.close();
+    @Test
+    void aKnownAndAnUnknownNameGetTheSameTextAndStatus() throws IOException {
+        new WrongPasswords(site).compareAnswers();
     }
 
     @Test
-    void aKnownAndAnUnknownNameGetTheSameTextStatusAndTime() throws IOException {
-        new SignInTimes(site).compare();
+    @Tag("benchmark")
+    void aKnownAndAnUnknownNameTakeTheSameTime() throws IOException {
+        new WrongPasswords(site).compareTimes();
     }
 
     @Test
     void aColleagueIsInvitedByMailReplacesThePasswordAndChoosesAnotherAddress() {
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin");
-                Desk mia = Desk.stranger(site, browser, "/console/apply.xhtml")) {
+        try (Desk admin = Desk.signIn(site, "brand-admin");
+                Desk mia = Desk.stranger(site, "/console/apply.xhtml")) {
             assertThat(mia.page().getByTestId("mail")).isVisible();
             invite(admin, "unknown", "no address").isRefused("Enter one mail address");
             admin.fill("mail", "unknown@demo.example").click("invite").isTold("on its way");
@@ -102,14 +81,14 @@ class AccountsIT {
 
     @Test
     void aPasskeyIsMadeUsedLostAndRecovered() throws Exception {
-        try (PasskeyWalk walk = new PasskeyWalk(site, browser)) {
+        try (PasskeyWalk walk = new PasskeyWalk(site, site.browser())) {
             walk.walk();
         }
     }
 
     @Test
     void aBrandTakesEverythingAlongAnnouncesItsEndAndStays(@TempDir Path folder) throws Exception {
-        new LeavingWalk(site, browser, folder.resolve("export.zip")).walk();
+        new LeavingWalk(site, site.browser(), folder.resolve("export.zip")).walk();
     }
 
     private static Desk invite(Desk admin, String login, String address) {
@@ -119,10 +98,12 @@ class AccountsIT {
     }
 
     private static String link(String address, int number) {
-        assertThat(Deadline.await(Duration.ofSeconds(90), () -> MAIL.to(address).size() >= number))
+        assertThat(Deadline.await(
+                        Duration.ofSeconds(90), () -> site.mail().to(address).size() >= number))
                 .as("mail to " + address)
                 .isTrue();
-        return MAIL.to(address)
+        return site.mail()
+                .to(address)
                 .get(number - 1)
                 .replace("=\r\n", "")
                 .replaceAll("(token|code)=3D(?=[\\w-]{43})", "$1=")
@@ -134,7 +115,7 @@ class AccountsIT {
 
     @Test
     void aKeyIsReplacedAndRevokedAndTheLogHasIt() {
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk admin = Desk.signIn(site, "brand-admin")) {
             admin.open("account").fill("label", "Line 4");
             admin.page().locator("[value=READ]").check();
             String old = admin.click("create-key").page().getByTestId("secret").innerText();
@@ -149,7 +130,7 @@ class AccountsIT {
             admin.open("security").click("check-log").isTold("Each entry fits").fill("filter-q", "Line 4");
             assertThat(admin.page().getByTestId("event"))
                     .hasText(new String[] {"revoked an API key", "replaced an API key", "created an API key"});
-            assertThat(admin.page().getByTestId("event-address").first()).hasText("127.0.0.1");
+            assertThat(admin.page().getByTestId("event-address").first()).hasText(site.clientAddress());
             fitsTheManual(admin.shown("console-security").download("export-log"));
         }
     }

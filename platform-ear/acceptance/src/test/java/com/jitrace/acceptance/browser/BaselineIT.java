@@ -2,12 +2,13 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.SignInForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -15,15 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("show-house-5")
 class BaselineIT {
     private static final long FIFTY_MEGABYTES = 50L << 20;
     private static final List<String> NEEDED = List.of(
@@ -37,17 +32,8 @@ class BaselineIT {
     private static final List<String> TRACES =
             List.of("Exception", "\tat ", "com.jitrace", "org.glassfish", "jakarta.", "Payara", "SQLException");
 
-    private static DemoSite site;
-
-    @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-    }
-
-    @AfterAll
-    static void stop() {
-        site.close();
-    }
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
 
     @Test
     void everyAnswerCarriesTheHeadersAndTellsNothingOfTheServer() throws IOException {
@@ -141,7 +127,10 @@ class BaselineIT {
                 .POST(BodyPublishers.ofString("f=f")));
         assertThat(foreign.statusCode()).isEqualTo(403);
 
-        List<String> cookies = signIn().headers().allValues("Set-Cookie");
+        List<String> cookies = new SignInForm(site)
+                .signIn(site.user("brand-admin"), site.password("brand-admin"))
+                .headers()
+                .allValues("Set-Cookie");
         assertThat(cookies)
                 .hasSizeGreaterThanOrEqualTo(2)
                 .allMatch(c -> c.contains("HttpOnly") && c.toLowerCase().contains("samesite=lax"));
@@ -169,37 +158,6 @@ class BaselineIT {
         assertThat(site.send(to("/console/help.xhtml").header("Cookie", "jitrace-language=zh-CN"))
                         .body())
                 .contains("lang=\"zh-CN\"");
-    }
-
-    /** Signs in with the form alone, without any cookie. */
-    private static HttpResponse<String> signIn() throws IOException {
-        String form = site.send(to("/console/signin.xhtml")).body();
-        Map<String, String> fields = new TreeMap<>(Map.of(
-                "f",
-                "f",
-                "f:name",
-                site.user("brand-admin"),
-                "f:password",
-                site.password("brand-admin"),
-                "f:go",
-                "go"));
-        for (String name : List.of("jakarta.faces.ViewState", "primefaces.nonce")) {
-            Matcher input = Pattern.compile("name=\"" + name + "\"[^>]*value=\"([^\"]+)\"")
-                    .matcher(form);
-            assertThat(input.find()).as(name).isTrue();
-            fields.put(name, input.group(1));
-        }
-        String body = fields.entrySet().stream()
-                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
-                .collect(Collectors.joining("&"));
-        HttpResponse<String> answer = site.send(to("/console/signin.xhtml")
-                .header("Origin", site.url())
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(BodyPublishers.ofString(body)));
-        assertThat(answer.headers().firstValue("Location"))
-                .as("%s %s", answer.statusCode(), answer.body())
-                .hasValueSatisfying(to -> assertThat(to).endsWith("/console/home.xhtml"));
-        return answer;
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.DemoSite;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -24,9 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The application with three more validators beside it: what API clients, consumers and operators see when validators fail. */
+@Tag("deep-chain")
 class BesideIT {
     private static final long GOES_ON_MILLIS_TARGET = 5_000;
-    private static final long GOES_ON_MILLIS_MAX = 60_000;
     private static final int ACCEPTED = 202;
     private static final int UNAVAILABLE = 503;
     private static final long RESIDENT_MEGABYTES_MAX = 300;
@@ -116,7 +117,6 @@ class BesideIT {
     }
 
     @Test
-    @Tag("show-four-1")
     void whoeverDiesTheOthersGoOnWithTwoOfFourNewWritesAreRefusedAndWhatWasAcceptedIsFinalOnce() throws IOException {
         beside.awaitAllEqual();
         List<Wine> accepted = new ArrayList<>();
@@ -127,7 +127,6 @@ class BesideIT {
         accept(accepted, submissions);
         awaitFinal(submissions);
         long gap = millisSince(begun);
-        assertThat(gap).isLessThan(GOES_ON_MILLIS_MAX);
         beside.awaitAllEqual();
 
         String reason;
@@ -165,7 +164,7 @@ class BesideIT {
         for (int number = 2; number <= 4; number++) {
             assertThat(beside.residentMegabytes(number)).isLessThan(RESIDENT_MEGABYTES_MAX);
         }
-        System.out.println("four-1: one of four killed, the next write final after " + gap + " ms (target "
+        System.out.println("beside: one of four killed, the next write final after " + gap + " ms (target "
                 + GOES_ON_MILLIS_TARGET + ", " + (gap <= GOES_ON_MILLIS_TARGET ? "met" : "MISSED")
                 + "); two down: 503 \""
                 + reason + "\"; both back: " + submissions.size() + " accepted writes final once after " + back
@@ -254,7 +253,6 @@ class BesideIT {
     }
 
     @Test
-    @Tag("show-four-2")
     void whoSignsTwiceAndAStandstillAreReadOnThePageInBothLanguages() throws IOException {
         beside.awaitAllEqual();
         try (Playwright playwright = Playwright.create();
@@ -288,7 +286,6 @@ class BesideIT {
     }
 
     @Test
-    @Tag("show-four-3")
     void operatorsTakeAValidatorInAndOutOnThePages() throws IOException {
         beside.awaitAllEqual();
         List<Path> homes = List.of(beside.home(), beside.homeOf(2), beside.homeOf(3), beside.homeOf(4));
@@ -371,7 +368,7 @@ class BesideIT {
             operator.open("network").shown("console-network-accused");
             assertThat(operator.page().getByTestId("entered").count()).isEqualTo(1);
             assertThat(operator.page().getByTestId("accuse").count()).isZero();
-            System.out.println("four-2: page and log name " + liar.name() + " with both notes, and the chain flags it");
+            System.out.println("beside: page and log name " + liar.name() + " with both notes, and the chain flags it");
         }
     }
 

@@ -3,9 +3,8 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages for bills of material, assembly and genealogy, as a user at the manufacturer sees them, in both languages. */
@@ -23,7 +22,9 @@ class BuildingPagesIT {
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
     private static final int PARTS = 4;
 
-    private static DemoSite site;
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
+
     private static OrganisationClient brand;
     private static List<String> products = new ArrayList<>();
     private static List<String> parts = List.of();
@@ -33,8 +34,7 @@ class BuildingPagesIT {
     Path folder;
 
     @BeforeAll
-    static void partsAndAnItemLieThere() throws IOException {
-        site = DemoSite.shared();
+    static void partsAndAnItemLieThere() {
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         for (JsonElement product : brand.get("/api/v1/products").getAsJsonArray()) {
             products.add(product.getAsJsonObject().get("id").getAsString());
@@ -42,11 +42,6 @@ class BuildingPagesIT {
         assertThat(products).hasSizeGreaterThan(1);
         parts = released(products.get(0), PARTS);
         item = released(products.get(1), 1).get(0);
-    }
-
-    @AfterAll
-    static void stop() {
-        site.close();
     }
 
     private static String encoded(String code) {
@@ -61,9 +56,7 @@ class BuildingPagesIT {
 
     @Test
     void aPersonSaysWhatAProductIsMadeOfBuildsItAndFollowsItsParts() throws IOException, InterruptedException {
-        try (Playwright playwright = Playwright.create();
-                Browser browser = ChromiumFinder.launch(playwright);
-                Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
             desk.open("bill").inBoth("console-bill-choose");
             desk.page().navigate(site.url() + "/console/bill.xhtml?product=" + products.get(1));
             desk.choose("bill-part", products.get(0))

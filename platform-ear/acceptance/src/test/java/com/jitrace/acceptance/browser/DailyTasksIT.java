@@ -3,56 +3,44 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.rules.Shown;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.TimeLimit;
 import com.microsoft.playwright.APIResponse;
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.BoundingBox;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The daily tasks at the console, each begun on the person's first page; prints their clicks and seconds. */
-@Tag("show-console-tasks")
 class DailyTasksIT {
     private static final String LOT = "L-224";
     private static final int ROWS = 500;
     private static final int TABS_MAX = 120;
-    private static final int NEWS_MILLIS_MAX = Shown.size("tasks.millis", 3_000, 60_000);
+    private static final int NEWS_MILLIS_MAX = 3_000;
     private static final LocatorAssertions.ContainsTextOptions SOON =
             new LocatorAssertions.ContainsTextOptions().setTimeout(60_000);
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
+
     private static OrganisationClient house;
 
     @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
+    static void start() {
         house = new OrganisationClient(site, site.apiKey("brand-admin"))
                 .first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id")
                 .first(OrganisationClient.Kind.PARTY, "/api/v1/partners", "party");
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
     }
 
     private static void task(String name, Desk desk, Runnable steps) {
@@ -61,8 +49,7 @@ class DailyTasksIT {
         long begun = System.nanoTime();
         steps.run();
         System.out.printf(
-                "console-tasks: %s: %d clicks, %.1f s%n",
-                name, Desk.clicks() - clicks, (System.nanoTime() - begun) / 1e9);
+                "tasks: %s: %d clicks, %.1f s%n", name, Desk.clicks() - clicks, (System.nanoTime() - begun) / 1e9);
     }
 
     private static Locator row(Desk desk, String words) {
@@ -74,8 +61,8 @@ class DailyTasksIT {
 
     @Test
     void aLotGoesFromItsOrderToItsRecallAndItsHolderAnswers() {
-        try (Desk brand = Desk.signIn(site, browser, "brand-admin");
-                Desk shop = Desk.signIn(site, browser, "distributor")) {
+        try (Desk brand = Desk.signIn(site, "brand-admin");
+                Desk shop = Desk.signIn(site, "distributor")) {
             task(
                     "order 10,000 codes",
                     brand,
@@ -99,7 +86,7 @@ class DailyTasksIT {
             brand.shown("tasks-pack");
             long begun = System.nanoTime();
             brand.click("cases-go").isTold("600 items are being packed into 100 cases on pallet");
-            System.out.printf("console-tasks: pack 100 cases: %.1f s%n", (System.nanoTime() - begun) / 1e9);
+            System.out.printf("tasks: pack 100 cases: %.1f s%n", (System.nanoTime() - begun) / 1e9);
             String pallet = brand.untilFinal("submission")
                     .page()
                     .getByTestId("unit-label")
@@ -115,7 +102,7 @@ class DailyTasksIT {
                     brand,
                     () -> brand.open("units")
                             .click(row(brand, "100 cases"))
-                            .chooseLabel("rows-to", "Nordlicht Handel")
+                            .chooseLabel("rows-to", site.partnerName())
                             .click("rows-ship")
                             .isTold("600 items are recorded as shipped"));
             assertThat(shop.page().locator("main")).containsText("600 items", SOON);
@@ -192,9 +179,9 @@ class DailyTasksIT {
                 .contains("US-NY");
         assertThat(shop.open("numbers").page().locator("tr:has-text('Bavaria') td.sold"))
                 .containsText("501", SOON);
-        try (Desk brand = Desk.signIn(site, browser, "brand-user")) {
+        try (Desk brand = Desk.signIn(site, "brand-user")) {
             assertThat(Integer.parseInt(brand.page().getByTestId("total-checks").innerText()))
-                    .as("the demo's checks")
+                    .as("the checks of the sample items")
                     .isGreaterThanOrEqualTo(6);
             assertThat(brand.open("numbers").click("often-checked").page().getByTestId("item-checks"))
                     .containsText("6 times, from 3 regions");
@@ -218,7 +205,7 @@ class DailyTasksIT {
                         .isTold("can now approve"));
         assertThat(brand.page().getByTestId("recall-waiting")).containsText("Recall " + LOT);
         brand.inBoth("tasks-recall-waits");
-        try (Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
+        try (Desk second = Desk.signIn(site, "brand-admin-2")) {
             assertThat(second.page().getByTestId("todo").first()).containsText("Glass splinters / 可能含有玻璃碎片");
             task("approve", second, () -> second.click("todo").click("approve").isTold("Approved."));
         }
@@ -230,7 +217,7 @@ class DailyTasksIT {
                 .click("answer-HELD")
                 .isTold("The brand sees your answer.");
         assertThat(progress).containsText("99 of 600", SOON);
-        try (Visitor visitor = new Visitor(site, browser)) {
+        try (Visitor visitor = new Visitor(site, site.browser())) {
             assertThat(visitor.read(link, "zh-CN")).contains("可能含有玻璃碎片").doesNotContain("Glass");
             assertThat(visitor.read(link, "en")).contains("Glass splinters");
         }
@@ -251,9 +238,11 @@ class DailyTasksIT {
     }
 
     @Test
+    @Tag("benchmark")
+    @Tag("always")
     void anothersChangeAppearsByItselfMovesNothingBelowThePointerAndAStaleRowIsRefused() {
         String batch = stock();
-        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+        try (Desk desk = Desk.signIn(site, "brand-user")) {
             Page page = desk.open("goods").fill("filter-q", batch).page();
             Locator items = page.getByTestId("goods-items");
             assertThat(items).hasCount(1);
@@ -261,9 +250,7 @@ class DailyTasksIT {
             shipOne(batch, 0);
             items.nth(1).waitFor();
             long millis = (System.nanoTime() - begun) / 1_000_000;
-            System.out.println(
-                    "console-tasks: another's shipment is on the open page " + millis + " ms after it was sent");
-            assertThat(millis).isLessThanOrEqualTo(NEWS_MILLIS_MAX);
+            TimeLimit.check("tasks: another's shipment is on the open page", millis, NEWS_MILLIS_MAX);
 
             page.getByTestId("row").hover();
             BoundingBox aimed = page.getByTestId("row").boundingBox();
@@ -273,13 +260,13 @@ class DailyTasksIT {
             assertThat(items.allInnerTexts()).containsExactlyInAnyOrder("1", "19");
 
             desk.click("row")
-                    .chooseLabel("rows-to", "Nordlicht Handel")
+                    .chooseLabel("rows-to", site.partnerName())
                     .click("rows-ship")
                     .isRefused("These goods changed");
             desk.click("all-rows").choose("rows-to", "").click("rows-ship").isRefused("Choose whom you ship to.");
             assertThat(page.getByTestId("rows-to")).hasAttribute("aria-invalid", "true");
             desk.shown("tasks-fault")
-                    .chooseLabel("rows-to", "Nordlicht Handel")
+                    .chooseLabel("rows-to", site.partnerName())
                     .click("rows-ship")
                     .isTold("18 items are recorded as shipped");
         }
@@ -289,7 +276,7 @@ class DailyTasksIT {
     void aPersonSignsInFindsShipsAndApprovesByKeyboardAlone() {
         String batch = stock();
         house.post("/api/v1/batches/" + batch + "/exports", "{\"format\":\"pdf\"}");
-        try (Desk desk = Desk.stranger(site, browser, "/console/")) {
+        try (Desk desk = Desk.stranger(site, "/console/")) {
             Page page = desk.page();
             tabTo(page, "name").type(site.user("brand-admin-2"));
             tabTo(page, "password").type(site.password("brand-admin-2") + "\n");
@@ -325,7 +312,7 @@ class DailyTasksIT {
                         "page", "scanned")
                 .map(name -> name + "=" + URLEncoder.encode("酒\"><zz>'?%", StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
-        try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
             for (String page :
                     "numbers goods units codes products product partners recalls search item bill parts reports"
                             .split(" ")) {
@@ -348,8 +335,8 @@ class DailyTasksIT {
 
     @Test
     void aTranslationIsDraftedPreviewedAndPublished() {
-        try (Desk desk = Desk.signIn(site, browser, "brand-user");
-                Visitor visitor = new Visitor(site, browser)) {
+        try (Desk desk = Desk.signIn(site, "brand-user");
+                Visitor visitor = new Visitor(site, site.browser())) {
             desk.fill("any-code", "brut res")
                     .click("hit")
                     .click("change-product")

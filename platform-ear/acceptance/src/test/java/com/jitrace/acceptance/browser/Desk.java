@@ -4,7 +4,11 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
+import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.Screenshots;
+import com.jitrace.acceptance.SharedSite;
+import com.jitrace.acceptance.Site;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Download;
@@ -49,11 +53,13 @@ final class Desk implements AutoCloseable {
     private static final AtomicInteger LOADS = new AtomicInteger();
 
     private Desk(Site site, Browser browser) {
-        context = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(1200, 900)
-                .setLocale("en")
-                .setIgnoreHTTPSErrors(site.url().startsWith("https:")) // self-signed in tests
-                .setAcceptDownloads(true));
+        context = site.newContext(
+                browser,
+                new Browser.NewContextOptions()
+                        .setViewportSize(1200, 900)
+                        .setLocale("en")
+                        .setIgnoreHTTPSErrors(site.url().startsWith("https:")) // self-signed in tests
+                        .setAcceptDownloads(true));
         page = context.newPage();
         page.onLoad(loaded -> LOADS.incrementAndGet());
         page.onPageError(broken::add);
@@ -64,8 +70,20 @@ final class Desk implements AutoCloseable {
         });
     }
 
-    static Desk signIn(DemoSite site, Browser browser, String role) {
+    static Desk signIn(BrandSite site, Browser browser, String role) {
         return signIn(site, browser, site.user(role), site.password(role));
+    }
+
+    static Desk signIn(SharedSite site, String role) {
+        return signIn(site, site.browser(), role);
+    }
+
+    static Desk signIn(SharedSite site, String name, String password) {
+        return signIn(site, site.browser(), name, password);
+    }
+
+    static Desk stranger(SharedSite site, String path) {
+        return stranger(site, site.browser(), path);
     }
 
     /** A visitor without an account, on a page that needs none. */
@@ -150,6 +168,14 @@ final class Desk implements AutoCloseable {
         return this;
     }
 
+    /** Names goods on the goods page, which counts items from 1. */
+    Desk fillGoods(String batch, int first, int last, String region) {
+        return fill("goods-batch", batch)
+                .fill("first", String.valueOf(first))
+                .fill("last", String.valueOf(last))
+                .fill("goods-region", region);
+    }
+
     Desk choose(String id, String value) {
         inSight(page.getByTestId(id)).selectOption(value);
         return this;
@@ -226,13 +252,18 @@ final class Desk implements AutoCloseable {
         return this;
     }
 
-    /** Checks the page in both languages. It is loaded again for that, so text that was typed and not sent is lost. */
+    /**
+     * Checks the page in both languages; the small size leaves Chinese to {@link EveryPageIT}. The page is loaded again, so text that was typed and not
+     * sent is lost.
+     */
     Desk inBoth(String name) {
         String address = page.url().replaceFirst("[?&]lang=[^&]*", "");
         String sign = address.contains("?") ? "&" : "?";
-        page.navigate(address + sign + "lang=zh-CN");
-        assertThat(page.locator("html")).hasAttribute("lang", "zh-CN");
-        shoot(page, name + "-zh");
+        if (TestSize.isFull()) {
+            page.navigate(address + sign + "lang=zh-CN");
+            assertThat(page.locator("html")).hasAttribute("lang", "zh-CN");
+            shoot(page, name + "-zh");
+        }
         page.navigate(address + sign + "lang=en");
         assertThat(page.locator("html")).hasAttribute("lang", "en");
         return shown(name);

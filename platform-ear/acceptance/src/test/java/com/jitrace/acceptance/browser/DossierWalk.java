@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,10 +25,10 @@ import java.util.zip.ZipOutputStream;
 final class DossierWalk {
     private static final long CHECKED_WITHIN_SECONDS = 120;
 
-    private final DemoSite site;
+    private final BrandSite site;
     private final Path folder;
 
-    DossierWalk(DemoSite site, Path folder) {
+    DossierWalk(BrandSite site, Path folder) {
         this.site = site;
         this.folder = folder;
     }
@@ -41,7 +42,7 @@ final class DossierWalk {
         String genesis = chainId();
         String said = verify(0, zip, genesis);
         System.out.println(
-                "parts-1: pack of " + item + ", " + pack.length + " bytes, " + parts + " parts in it:\n" + said);
+                "parts: pack of " + item + ", " + pack.length + " bytes, " + parts + " parts in it:\n" + said);
         assertThat(said).contains("sound: the pack of").contains("proved: ").doesNotContain("not compared");
         int entries = Integer.parseInt(said.replaceFirst("(?s).*proved: ([0-9]+) entries.*", "$1"));
         assertThat(entries).as("issue, product, releases and assembly").isGreaterThanOrEqualTo(4);

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.Screenshots;
-import com.jitrace.rules.Shown;
-import com.microsoft.playwright.Browser;
+import com.jitrace.acceptance.SharedSite;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,16 +21,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Every page and dialog of each role and of visitors, in both languages and themes, at 390 and 1280 pixels; {@code
- * target/screenshots/every-page.html} shows them all. An everyday run sees each of them once, as the other walks do not: Chinese, dark and narrow.
+ * target/screenshots/every-page.html} shows them all. The small size sees each of them once, as the other walks do not: Chinese, dark and narrow.
  */
-@Tag("show-console-pages")
 class EveryPageIT {
-    private static final boolean ALL = Shown.size("pages.all", 1, 0) == 1;
+    private static final boolean ALL = TestSize.of("pages.all", 1, 0) == 1;
     private static final Path SHOTS = Path.of("target/screenshots");
     private static final List<String> ROLES =
             List.of("brand-admin", "brand-user", "distributor", "supplier", "brand-clerk", "operator", "auditor");
@@ -58,6 +56,9 @@ class EveryPageIT {
             .map(id -> "a[data-testid=" + id + "]")
             .collect(Collectors.joining(","));
 
+    @RegisterExtension
+    static final SharedSite site = new SharedSite();
+
     private final List<String> faults = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
     private final Set<String> reached = new HashSet<>();
@@ -67,26 +68,22 @@ class EveryPageIT {
 
     @Test
     void noPageHasAFindingOfAxeScrollsSidewaysOrLogsAnError() throws IOException {
-        try (DemoSite site = DemoSite.sharedWithParts();
-                Playwright playwright = Playwright.create();
-                Browser browser = ChromiumFinder.launch(playwright)) {
-            OpenedThings things = new OpenedThings(site);
-            things.fillLists(browser);
-            for (String role : ROLES) {
-                try (Desk desk = Desk.signIn(site, browser, role)) {
-                    walk(site, role, desk.page(), things.addresses(role, desk));
-                }
-            }
-            try (Desk desk = Desk.stranger(site, browser, "/console/signin.xhtml")) {
-                walk(site, "visitor", desk.page(), things.addressesOfVisitors());
-                desk.page().evaluate("document.body.append(document.createElement('button'))");
-                assertThat(Desk.violations(desk.page()))
-                        .as("a planted fault")
-                        .anyMatch(one -> one.startsWith("button-name"));
+        OpenedThings things = new OpenedThings(site);
+        things.fillLists();
+        for (String role : ROLES) {
+            try (Desk desk = Desk.signIn(site, role)) {
+                walk(role, desk.page(), things.addresses(role, desk));
             }
         }
+        try (Desk desk = Desk.stranger(site, "/console/signin.xhtml")) {
+            walk("visitor", desk.page(), things.addressesOfVisitors());
+            desk.page().evaluate("document.body.append(document.createElement('button'))");
+            assertThat(Desk.violations(desk.page()))
+                    .as("a planted fault")
+                    .anyMatch(one -> one.startsWith("button-name"));
+        }
         Files.writeString(Files.createDirectories(SHOTS).resolve("every-page.html"), sheet);
-        System.out.println("console-pages: " + views + " views, " + faults.size() + " faults");
+        System.out.println("every page: " + views + " views, " + faults.size() + " faults");
         assertThat(faults).isEmpty();
         assertThat(reached)
                 .as("pages that were looked at")
@@ -96,7 +93,7 @@ class EveryPageIT {
                         .list()));
     }
 
-    private void walk(DemoSite site, String role, Page page, List<String> outsideTheMenu) {
+    private void walk(String role, Page page, List<String> outsideTheMenu) {
         page.onConsoleMessage(message -> {
             if (message.type().equals("error")) {
                 faults.add(role + " " + message.location() + ": " + message.text());

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.BrandSite;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Download;
@@ -21,21 +22,23 @@ final class FileWalk {
     private static final double CHECKED_WITHIN_MILLIS = 20_000;
     private static final int PAGE_BYTES_MAX = 14 * 1024;
 
-    private final DemoSite site;
+    private final BrandSite site;
     private final Browser browser;
     private final String item;
 
-    FileWalk(DemoSite site, Browser browser, String item) {
+    FileWalk(BrandSite site, Browser browser, String item) {
         this.site = site;
         this.browser = browser;
         this.item = item;
     }
 
     void seesThemWithoutScript(String address) throws IOException {
-        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(320, 640)
-                .setJavaScriptEnabled(false)
-                .setLocale("en"))) {
+        try (BrowserContext context = site.newContext(
+                browser,
+                new Browser.NewContextOptions()
+                        .setViewportSize(320, 640)
+                        .setJavaScriptEnabled(false)
+                        .setLocale("en"))) {
             Page page = context.newPage();
             page.navigate(item + "?lang=en");
             assertThat(page.getByTestId("files").locator("h2")).hasText("Documents and videos");
@@ -51,14 +54,14 @@ final class FileWalk {
                             .header("Accept", "text/html"))
                     .body();
             int bytes = Visitor.gzipped(html);
-            System.out.println("page-8: the page with files has " + bytes + " bytes gzipped, " + language);
+            System.out.println("media: the page with files has " + bytes + " bytes gzipped, " + language);
             assertThat(bytes).isLessThanOrEqualTo(PAGE_BYTES_MAX);
         }
     }
 
     /** Checks that the document is downloaded and that the browser plays the video. */
     void opens(String document, String film) {
-        try (BrowserContext context = browser.newContext()) {
+        try (BrowserContext context = site.newContext(browser)) {
             Page page = context.newPage();
             page.navigate(item);
             Download download = page.waitForDownload(
@@ -75,7 +78,7 @@ final class FileWalk {
 
     /** The result that the page shows after it compared the file with this hash. */
     String compares(Consumer<Page> alteration, String hash) {
-        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions().setLocale("en"))) {
+        try (BrowserContext context = site.newContext(browser, new Browser.NewContextOptions().setLocale("en"))) {
             Page page = context.newPage();
             alteration.accept(page);
             page.navigate(item);
@@ -102,7 +105,7 @@ final class FileWalk {
 
     /** The text of the page's panel for checking the proof: the overall result and the one for the pictures. */
     String checks(Consumer<Page> alteration) {
-        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions().setLocale("en"))) {
+        try (BrowserContext context = site.newContext(browser, new Browser.NewContextOptions().setLocale("en"))) {
             Page page = context.newPage();
             alteration.accept(page);
             page.navigate(item);

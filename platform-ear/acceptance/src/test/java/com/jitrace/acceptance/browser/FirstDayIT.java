@@ -10,11 +10,9 @@ import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first day of a brand at a public installation. The test uses only the product's pages, and the name server of the brand's domain. */
-@Tag("everyday")
 class FirstDayIT {
     static final String PASSWORD = "four words that do not rhyme";
 
@@ -41,12 +39,14 @@ class FirstDayIT {
         join(site.operatorLink("op2"), "op2");
         Newcomer applicant = new Newcomer(site, browser);
         applicant.applies();
-        applicant.provesTheDomain();
         try (Desk one = Desk.signIn(site, browser, "op1", PASSWORD);
                 Desk two = Desk.signIn(site, browser, "op2", PASSWORD)) {
             Operators operators = new Operators(one, two);
+            operators.findNoProof();
+            applicant.provesTheDomain();
             operators.admit("Helan Estate", 2_000);
             applicant.opensTheAccount();
+            applicant.cannotBeImitated();
             try (Winery winery = new Winery(site, browser)) {
                 winery.invitesAColleague();
                 winery.makesAProduct();
@@ -74,6 +74,14 @@ class FirstDayIT {
         System.out.println("first day: " + Desk.clicks() + " clicks, " + Desk.loads() + " page loads");
     }
 
+    @Test
+    void theLimitsCountForTheAddressThatTheProxySaw() throws IOException {
+        ProxyWalk walk = new ProxyWalk(site);
+        walk.twoVisitorsHaveSeparateLimits();
+        walk.aVisitorCannotInventAnAddress();
+        walk.aForgedHeaderFromAnUntrustedPeerChangesNothing();
+    }
+
     /** Opens an account with the link of an invitation and signs in with it. */
     private static void join(String link, String signInName) {
         try (Desk newcomer =
@@ -84,10 +92,12 @@ class FirstDayIT {
     }
 
     private static void aReaderReportsInChinese(String item) {
-        try (BrowserContext phone = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(360, 740)
-                .setLocale("zh-CN")
-                .setIgnoreHTTPSErrors(true))) {
+        try (BrowserContext phone = site.newContext(
+                browser,
+                new Browser.NewContextOptions()
+                        .setViewportSize(360, 740)
+                        .setLocale("zh-CN")
+                        .setIgnoreHTTPSErrors(true))) {
             Page reader = phone.newPage();
             reader.navigate(item);
             assertThat(reader.getByTestId("verdict")).hasAttribute("data-state", "SOLD");

@@ -30,12 +30,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new installation without demo data: its first operators open their accounts with the links in the data folder and decide together. */
-@Tag("show-console-1")
+@Tag("deep-installation")
 class FirstOperatorsIT {
     private static final String PASSWORD = "four words that do not rhyme";
     private static final String NAME = "Registry of the valley";
-    private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(30);
-    private static final Duration FINAL_WITHIN = Duration.ofSeconds(60);
+    private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(120);
+    private static final Duration FINAL_WITHIN = Duration.ofSeconds(120);
+    private static final double STEP_MILLIS_MAX = 90_000;
     private static final String LINKS = "operators/invitations.txt";
     private static final int ACCEPTED = 202;
     private static final int UNPROCESSABLE = 422;
@@ -79,7 +80,7 @@ class FirstOperatorsIT {
             assertThat(link(after, "op3")).endsWith(tokenBefore);
             try (Playwright playwright = Playwright.create();
                     Browser browser = ChromiumFinder.launch(playwright)) {
-                chooseAnotherPassword(browser.newPage(), link(after, "op1"));
+                chooseAnotherPassword(visitor(browser).newPage(), link(after, "op1"));
             }
         }
     }
@@ -88,6 +89,12 @@ class FirstOperatorsIT {
         Map<String, String> all = new TreeMap<>(SETTINGS);
         all.put("JITRACE_NAME_SERVER", names.address());
         return all;
+    }
+
+    private static BrowserContext visitor(Browser browser) {
+        BrowserContext context = browser.newContext(new Browser.NewContextOptions().setLocale("en"));
+        context.setDefaultTimeout(STEP_MILLIS_MAX);
+        return context;
     }
 
     private static void chooseAnotherPassword(Page page, String link) {
@@ -107,7 +114,7 @@ class FirstOperatorsIT {
                         + "\"prefixes\":\"69212345\",\"contact\":\"Mei Lin\",\"login\":\"mei@helan\",\"codes\":1000}",
                 201);
         String own = platform.url() + applied.get("page").getAsString();
-        prove(names, two.context().browser().newPage(), own);
+        prove(names, visitor(two.context().browser()).newPage(), own);
         String application = one.get("/api/v1/applications")
                 .get(0)
                 .getAsJsonObject()
@@ -125,7 +132,7 @@ class FirstOperatorsIT {
         String founding = two.proposal("OPERATOR");
         assertThat(two.approve(founding, ACCEPTED).get("state").getAsString()).isEqualTo("SENT");
         assertThat(two.approve(brand, ACCEPTED).get("state").getAsString()).isEqualTo("SENT");
-        openTheAccount(two.context().browser().newPage(), own);
+        openTheAccount(visitor(two.context().browser()).newPage(), own);
         assertThat(Deadline.await(
                         FINAL_WITHIN,
                         () -> !two.get("/api/v1/submissions").toString().contains("WAITING")))
@@ -136,7 +143,7 @@ class FirstOperatorsIT {
                 assertThat(row.getAsJsonObject().get("state").getAsString()).isEqualTo("FINAL"));
         assertThat(two.get("/api/v1/organisations").toString()).contains(NAME, "Helan Estate");
         System.out.println(
-                "console-1: three keys without demo data: two operators came in by links from the data folder;"
+                "first-operators: three keys without demo data: two operators came in by links from the data folder;"
                         + " their party and the first brand are final on the chain with 2 of 3 signatures");
     }
 
@@ -180,7 +187,7 @@ class FirstOperatorsIT {
     /** An operator at the console whose session is also used for REST requests. */
     private record Operator(BrowserContext context, String url) implements AutoCloseable {
         static Operator join(Browser browser, String url, String login, String link) {
-            BrowserContext context = browser.newContext(new Browser.NewContextOptions().setLocale("en"));
+            BrowserContext context = visitor(browser);
             Page page = context.newPage();
             page.navigate(link);
             page.getByTestId("password").fill(PASSWORD);

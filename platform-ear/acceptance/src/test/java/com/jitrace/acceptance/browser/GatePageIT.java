@@ -4,27 +4,25 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The receiving gate's page as a clerk uses it: scans by a scanner in keyboard mode, on a narrow screen, in Chinese, without scripts, without a
  * network.
  */
-@Tag("show-parts-2")
 class GatePageIT {
     private static final int PARTS = 12;
     /** The number of parts that are packed in a logistic unit; they come after the loose ones. */
@@ -37,9 +35,9 @@ class GatePageIT {
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
     private static final double BACK_MILLIS = 60_000;
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
+
     private static OrganisationClient brand;
     private static List<String> codes;
     /** The text of the code on the part that the camera sees. */
@@ -49,10 +47,7 @@ class GatePageIT {
     private static String gate = "";
 
     @BeforeAll
-    static void aDeliveryIsOnItsWay() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
+    static void aDeliveryIsOnItsWay() {
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         OrganisationClient supplier = new OrganisationClient(site, site.apiKey("distributor"));
         brand.first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id")
@@ -95,16 +90,10 @@ class GatePageIT {
                 .isTrue();
     }
 
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
-
     @Test
     void aClerkReceivesWithTheKeyboardAloneOnAnyScreenAndWithoutANetwork() {
         anAdministratorOpensTheGateOnItsPage();
-        try (Desk clerk = Desk.signIn(site, browser, "brand-clerk")) {
+        try (Desk clerk = Desk.signIn(site, "brand-clerk")) {
             Page page = clerk.page();
             clerk.open("receive");
             assertThat(page.getByTestId("scan")).isFocused();
@@ -132,7 +121,7 @@ class GatePageIT {
     }
 
     private static void anAdministratorOpensTheGateOnItsPage() {
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk admin = Desk.signIn(site, "brand-admin")) {
             admin.open("gates");
             admin.fill("gate-name", "Dock 9").fill("gate-region", "DE-BY").fill("gate-site", "Works 2");
             admin.page()
@@ -213,7 +202,7 @@ class GatePageIT {
     @Test
     void withoutScriptsTheFormIsSentAndAnswered() {
         String own = openedGate("Dock 0");
-        try (Desk clerk = Desk.signIn(site, browser, "brand-clerk")) {
+        try (Desk clerk = Desk.signIn(site, "brand-clerk")) {
             Page page = clerk.page();
             page.route("**/static/receive.js", com.microsoft.playwright.Route::abort);
             page.navigate(site.url() + "/console/receive.xhtml?gate=" + own);
@@ -235,7 +224,7 @@ class GatePageIT {
                 FakeCamera.Symbol.qr(label),
                 FakeCamera.Symbol.qr(NEVER_ISSUED),
                 FakeCamera.Symbol.gs1DataMatrix("00" + NOBODYS_SSCC));
-        try (Browser seeing = ChromiumFinder.launch(playwright, FakeCamera.seeing(film, printed));
+        try (Browser seeing = ChromiumFinder.launch(site.playwright(), FakeCamera.seeing(film, printed));
                 Desk clerk = Desk.signIn(site, seeing, "brand-clerk")) {
             Page page = clerk.page();
             page.navigate(site.url() + "/console/receive.xhtml?gate=" + own);

@@ -4,9 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
-import com.microsoft.playwright.Browser;
+import com.jitrace.acceptance.SharedSite;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Takes the pictures of the guides from the running product; with {@code -Djitrace.screens=true} they replace those in docs/guide. */
-@Tag("show-guide")
+@Tag("guide-pictures")
 class GuidePicturesIT {
     private static final Path GUIDES = Running.root().resolve("docs/guide");
     private static final int WIDTH = 1_100;
@@ -40,21 +40,20 @@ class GuidePicturesIT {
             new Shot("clerk-assembly", "brand-clerk", "assemble"),
             new Shot("operator-organisations", "operator", "organisations"));
 
+    @RegisterExtension
+    static final SharedSite site = new SharedSite();
+
     @Test
     void everyPictureOfTheGuidesIsTakenFromTheRunningProduct() throws IOException {
         Path folder = Boolean.getBoolean("jitrace.screens") ? GUIDES : Path.of("target/screenshots");
         Files.createDirectories(folder);
-        try (DemoSite site = DemoSite.sharedWithParts();
-                Playwright playwright = Playwright.create();
-                Browser browser = ChromiumFinder.launch(playwright)) {
-            for (Shot shot : SHOTS) {
-                try (Desk desk = Desk.signIn(site, browser, shot.role())) {
-                    Page page = desk.page();
-                    page.setViewportSize(WIDTH, HEIGHT);
-                    page.navigate(site.url() + "/console/" + shot.page() + ".xhtml");
-                    assertThat(page.locator("h1")).isVisible();
-                    page.screenshot(new Page.ScreenshotOptions().setPath(folder.resolve(shot.picture() + ".png")));
-                }
+        for (Shot shot : SHOTS) {
+            try (Desk desk = Desk.signIn(site, shot.role())) {
+                Page page = desk.page();
+                page.setViewportSize(WIDTH, HEIGHT);
+                page.navigate(site.url() + "/console/" + shot.page() + ".xhtml");
+                assertThat(page.locator("h1")).isVisible();
+                page.screenshot(new Page.ScreenshotOptions().setPath(folder.resolve(shot.picture() + ".png")));
             }
         }
         assertThat(cited())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-import com.jitrace.rules.Shown;
+import com.jitrace.acceptance.DemoSite;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -29,12 +29,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The console's lists for a brand with 1,000,000 items, 5,000 products and 300 partners, whose rows {@code large-brand.sql} writes. */
-@Tag("show-console-large")
+@Tag("benchmark")
 class LargeBrandIT {
-    private static final int VISITS = Shown.size("large.visits", 21, 1);
-
-    /** An everyday run shares the machine, so it checks only what the pages say. */
-    private static final boolean TIMED = VISITS > 1;
+    private static final int VISITS = 21;
 
     private static final int LIST_MILLIS_MAX = 200;
     private static final int OVERVIEW_MILLIS_MAX = 1_000;
@@ -65,7 +62,7 @@ class LargeBrandIT {
 
     @Test
     void everyListAnswersInTimeAndNoListOfTheInterfaceIsCutInSilence() throws IOException, SQLException {
-        try (DemoSite site = DemoSite.open("large", TIMED ? Map.of("JITRACE_JVM_OPTIONS", "") : Map.of());
+        try (DemoSite site = DemoSite.open("large", Map.of("JITRACE_JVM_OPTIONS", ""));
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
             OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
@@ -125,8 +122,8 @@ class LargeBrandIT {
         times.forEach((page, millis) -> {
             long median = millis.stream().sorted().toList().get(VISITS / 2);
             System.out.println(
-                    "console-large: " + page + ": median " + median + " ms, slowest " + Collections.max(millis));
-            if (TIMED && median > (page.matches("(home|numbers).*") ? OVERVIEW_MILLIS_MAX : LIST_MILLIS_MAX)) {
+                    "large brand: " + page + ": median " + median + " ms, slowest " + Collections.max(millis));
+            if (median > (page.matches("(home|numbers).*") ? OVERVIEW_MILLIS_MAX : LIST_MILLIS_MAX)) {
                 slow.add(page);
             }
         });

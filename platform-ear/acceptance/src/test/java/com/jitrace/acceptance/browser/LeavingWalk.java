@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.chain.merkle.Hash;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Two administrators export all of their brand, check the file without the server, announce the end and take it back. */
-record LeavingWalk(DemoSite site, Browser browser, Path zip) {
+record LeavingWalk(FreshBrand site, Browser browser, Path zip) {
     void walk() throws IOException, InterruptedException {
         try (Desk admin = Desk.signIn(site, browser, "brand-admin");
                 Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
@@ -31,7 +32,7 @@ record LeavingWalk(DemoSite site, Browser browser, Path zip) {
             admin.page().waitForDownload(fetch::click).saveAs(zip);
 
             admin.fill("leaving-name", "Domaine").click("announce-end").isRefused("Type the name");
-            admin.fill("leaving-name", "Domaine du Moulin")
+            admin.fill("leaving-name", site.brandName())
                     .click("announce-end")
                     .isTold("is announced")
                     .inBoth("console-leaving");

@@ -6,8 +6,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -117,8 +118,15 @@ final class Makers {
         return file.toString();
     }
 
+    /** Brings in a second manufacturer that has the same supplier. */
+    static SecondBrand second(FreshBrand site) throws IOException {
+        SecondBrand other = new SecondBrand(site);
+        other.brand().admitPartner(site.partner());
+        return other;
+    }
+
     /** Orders items of the brand and releases them. Each row has: item, GTIN, code, link. */
-    static List<String[]> released(DemoSite site, OrganisationClient brand, String product, int count) {
+    static List<String[]> released(BrandSite site, OrganisationClient brand, String product, int count) {
         String ref = brand.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + count + "}")
                 .get("batch")
                 .getAsString();
@@ -132,23 +140,8 @@ final class Makers {
     }
 
     /** The list of a batch's codes, which needs the approval of a second user. */
-    static List<String[]> codes(DemoSite site, OrganisationClient brand, String ref) {
-        String approval = brand.post("/api/v1/batches/" + ref + "/exports", "{\"format\":\"csv\"}")
-                .get("approval")
-                .getAsString();
-        JsonObject decided = new OrganisationClient(site, site.apiKey("brand-admin-2"))
-                .post("/api/v1/approvals/" + approval + "/decisions", "{\"approve\":true}");
-        brand.settle();
-        String job = decided.get("outcome").getAsString().substring("job:".length());
-        String link = brand.post("/api/v1/exports/" + job + "/links", "{}")
-                .get("href")
-                .getAsString();
-        return brand.call("GET", link, "application/json", "")
-                .body()
-                .lines()
-                .skip(1)
-                .map(row -> row.split(",", -1))
-                .toList();
+    static List<String[]> codes(BrandSite site, OrganisationClient brand, String ref) {
+        return SecondBrand.codes(brand, new OrganisationClient(site, site.apiKey("brand-admin-2")), ref);
     }
 
     static JsonArray records(OrganisationClient house, String ref, int index) {
@@ -166,29 +159,6 @@ final class Makers {
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JDK has SHA-256", e);
         }
-    }
-
-    /** Brings in a second manufacturer that has the same supplier. */
-    static OrganisationClient second(DemoSite site, Browser browser) throws IOException {
-        OrganisationClient other = new SecondBrand(site, browser).withCodes();
-        OrganisationClient operator = new OrganisationClient(site, site.apiKey("operator"));
-        String brand = row(operator.get("/api/v1/organisations"), "name", "Quokka Canary")
-                .get("id")
-                .getAsString();
-        String partner = row(operator.get("/api/v1/organisations"), "name", "Nordlicht Handel")
-                .get("id")
-                .getAsString();
-        String proposal = operator.post(
-                        "/api/v1/organisations/" + brand + "/partners", "{\"partner\":\"" + partner + "\"}")
-                .get("proposal")
-                .getAsString();
-        new OrganisationClient(site, site.apiKey("operator-2"))
-                .post("/api/v1/proposals/" + proposal + "/approvals", "{}");
-        operator.settle();
-        assertThat(Deadline.await(
-                        WITHIN, () -> other.get("/api/v1/partners").toString().contains("Nordlicht Handel")))
-                .isTrue();
-        return other;
     }
 
     /** @param of the goods that the quality notice is about */

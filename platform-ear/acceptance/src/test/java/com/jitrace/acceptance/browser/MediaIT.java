@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.jitrace.rules.Shown;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.TimeLimit;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
 import java.awt.image.BufferedImage;
@@ -27,17 +28,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Uploads by a brand, valid and harmful ones. A consumer gets the files that the brand registered, or a warning. */
-@Tag("show-page-8")
 class MediaIT {
-    private static final long ANSWER_MILLIS_MAX = Shown.size("media.millis", 2_000, 10_000);
-    /** The limit is wide because other processes share the machine; the measured value is printed. See also {@link ReaderPageIT}. */
-    private static final int LARGEST_PAINT_MILLIS_MAX = Shown.size("paint.millis", 3_600, 15_000);
+    private static final long ANSWER_MILLIS_MAX = 2_000;
 
     private static final int BORDER = 1 << 20;
     private static final String PICTURES = "/api/v1/pictures";
@@ -49,34 +47,28 @@ class MediaIT {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
+
     private static OrganisationClient brand;
     private static String item;
     private static String batch;
 
     @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
+    static void start() {
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         item = site.item("OPEN");
         batch = item.replaceFirst(".*/", "").substring(0, 5);
     }
 
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
-
     private record Upload(String what, String type, byte[] content) {}
 
     @Test
-    void whatIsUploadedByAProgramIsCleanedOrRefusedWithASentenceWithinTwoSeconds() {
-        byte[] film = Uploads.filmed(browser);
+    @Tag("benchmark")
+    @Tag("always")
+    void whatIsUploadedByAProgramIsCleanedOrRefusedWithASentence() {
+        byte[] film = Uploads.filmed(site.browser());
         assertThat(film.length).as("a real video").isGreaterThan(5_000);
         Upload svg = new Upload("SVG", "image/svg+xml", Uploads.svg());
         Upload html = new Upload("HTML as image/jpeg", "image/jpeg", Uploads.html());
@@ -121,20 +113,21 @@ class MediaIT {
     private static <T> T timed(String what, Supplier<T> work) {
         long begun = System.nanoTime();
         T answer = work.get();
-        long millis = (System.nanoTime() - begun) / 1_000_000;
-        String said = answer instanceof HttpResponse<?> http ? http.statusCode() + " " + http.body() : "" + answer;
-        System.out.println("page-8: " + what + ": " + millis + " ms, " + said.replaceAll("\\s+", " "));
-        assertThat(millis).as(what).isLessThanOrEqualTo(ANSWER_MILLIS_MAX);
+        TimeLimit.check("media: " + what, (System.nanoTime() - begun) / 1_000_000, ANSWER_MILLIS_MAX);
         return answer;
     }
 
     /** The same files, uploaded by the console's forms. */
     @Test
+    @Tag("benchmark")
+    @Tag("always")
     void whatIsUploadedInAFormIsRefusedWithASentenceToo() {
-        try (Desk desk = Desk.signIn(site, browser, "brand-user");
-                BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-                        .setJavaScriptEnabled(false)
-                        .setLocale("en"))) {
+        try (Desk desk = Desk.signIn(site, "brand-user");
+                BrowserContext context = site.newContext(
+                        site.browser(),
+                        new Browser.NewContextOptions()
+                                .setJavaScriptEnabled(false)
+                                .setLocale("en"))) {
             desk.page()
                     .navigate(site.url() + "/console/product.xhtml?tab=change&id="
                             + product().get("id").getAsString());
@@ -215,8 +208,8 @@ class MediaIT {
         HttpResponse<byte[]> head = send(request(address).method("HEAD", HttpRequest.BodyPublishers.noBody()));
         assertThat(head.statusCode()).isEqualTo(200);
         assertThat(headers(head, "Content-Length")).containsExactly("" + movie.length);
-        System.out.println("page-8: a file of " + movie.length
-                + " bytes: 404 before a version names it, then whole and " + "in ranges over the borders of its parts");
+        System.out.println("media: a file of " + movie.length + " bytes: 404 before a version names it, then whole and "
+                + "in ranges over the borders of its parts");
     }
 
     @Test
@@ -289,13 +282,13 @@ class MediaIT {
     void aReaderComparesAFileWithTheRecordAndIsWarnedOfOneThatWasChangedOnItsWay() throws IOException {
         byte[] document = Uploads.document("How to serve it");
         String hash = brand.file(document);
-        String film = brand.file(Uploads.filmed(browser));
+        String film = brand.file(Uploads.filmed(site.browser()));
         name(hash, "How to serve it", "en");
         name(film, "开瓶", "zh-CN");
         byte[] other = Uploads.document("How to serve if");
         String others = brand.file(other);
         String address = "/media/" + batch + "/" + hash + ".pdf";
-        FileWalk reader = new FileWalk(site, browser, item);
+        FileWalk reader = new FileWalk(site, site.browser(), item);
         reader.seesThemWithoutScript(address);
         reader.opens(address, film);
         assertThat(reader.compares(page -> {}, hash)).isEqualTo("same");
@@ -309,9 +302,8 @@ class MediaIT {
         assertThat(reader.compares(withThePage, others)).isEqualTo("changed");
         assertThat(reader.compares(page -> page.route("**" + address, Route::abort), hash))
                 .isEqualTo("failed");
-        System.out.println(
-                "page-8: a file changed on its way, and one changed with the page, are warned of; unchanged: "
-                        + "said so");
+        System.out.println("media: a file changed on its way, and one changed with the page, are warned of; unchanged: "
+                + "said so");
     }
 
     @Test
@@ -329,25 +321,26 @@ class MediaIT {
         String nobodys = whole.replaceAll("[0-9a-f]{64}", "0".repeat(64)).replace(".jpg", "-640.jpg");
         assertThat(get(nobodys).statusCode()).isEqualTo(404);
         assertThat(get(whole.replace(".jpg", "-640.pdf")).statusCode()).isEqualTo(404);
-        try (BrowserContext context = browser.newContext()) {
+        try (BrowserContext context = site.newContext(site.browser())) {
             Page page = context.newPage();
             page.navigate(item);
             assertThat(page.getByTestId("picture").first()).hasAttribute("src", small);
             assertThat(page.locator("a[href='" + whole + "']")).isVisible();
         }
-        FileWalk reader = new FileWalk(site, browser, item);
+        FileWalk reader = new FileWalk(site, site.browser(), item);
         assertThat(reader.checks(page -> {})).isEqualTo("ok, pictures ok");
         assertThat(reader.checks(page -> page.route("**" + whole, route -> FileWalk.replaced(route, first))))
                 .as("another picture in place of the whole one")
                 .isEqualTo("no, pictures no");
-        System.out.println("page-8: the first picture has " + get(whole).body().length + " bytes, its smaller form "
+        System.out.println("media: the first picture has " + get(whole).body().length + " bytes, its smaller form "
                 + first.length);
     }
 
-    /** The pictures of the demo are drawn and small; brands upload real photos. */
+    /** The sample's picture is drawn and small; brands upload real photos. */
     @Test
-    @Tag("show-page-4")
-    void aRealPhotoIsThereSoonOnASlowTelephone() {
+    @Tag("benchmark")
+    @Tag("always")
+    void aRealPhotoGetsASmallerFormForSlowTelephones() {
         JsonObject product = product();
         JsonArray before = product.getAsJsonArray("pictures");
         String photo = JsonParser.parseString(
@@ -365,11 +358,9 @@ class MediaIT {
         int small = get(address + "-640.jpg").body().length;
         assertThat(whole).as("as heavy as a photo").isGreaterThan(100_000);
         assertThat(small).isLessThan(whole / 2);
-        SlowPhone.Paints paints = new SlowPhone(browser).visit(item);
-        System.out.println("page-4: OPEN with a photo of " + whole + " bytes, its smaller form " + small
-                + ": largest paint (" + paints.element() + ") after " + paints.median() + " ms, slowest of "
-                + paints.millis().size() + " visits " + paints.slowest() + " ms; target 1800");
-        assertThat(paints.median()).isLessThanOrEqualTo(LARGEST_PAINT_MILLIS_MAX);
+        if (TestSize.isFull()) {
+            new SlowPhone(site).paintsInTime("a photo of " + whole + " bytes, shown with " + small, item);
+        }
         product.add("pictures", before);
         brand.post("/api/v1/products", product.toString());
         brand.settle();
@@ -377,7 +368,7 @@ class MediaIT {
 
     @Test
     void atTheConsoleAFileIsAddedNamedAndRemoved() {
-        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+        try (Desk desk = Desk.signIn(site, "brand-user")) {
             JsonObject product = product();
             desk.page()
                     .navigate(site.url() + "/console/product.xhtml?tab=change&id="
@@ -420,7 +411,7 @@ class MediaIT {
         }
     }
 
-    /** The product of the demo's open item, from the REST API. */
+    /** The product of the open sample item, from the REST API. */
     private static JsonObject product() {
         String gtin = item.replaceFirst(".*/01/([0-9]+)/.*", "$1");
         for (var one : brand.get("/api/v1/products").getAsJsonArray()) {
@@ -461,7 +452,9 @@ class MediaIT {
     }
 
     private static HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(site.url() + path));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(site.url() + path));
+        site.headers().forEach(request::header);
+        return request;
     }
 
     private static HttpResponse<byte[]> get(String path, String... headers) {

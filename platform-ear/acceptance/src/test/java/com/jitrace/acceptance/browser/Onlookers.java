@@ -2,9 +2,10 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.Screenshots;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -19,13 +20,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks a page in several views: narrow and wide, light and dark, English and Chinese. */
+/**
+ * Checks a page in several views: narrow and wide, light and dark, English and Chinese. The small size has two of the eight: English, light and narrow;
+ * Chinese, dark and wide.
+ */
 final class Onlookers implements AutoCloseable {
     private static final int NARROW = 320;
     private static final int WIDE = 1280;
-    /** 4 = light and dark, each narrow and wide; 2 (everyday runs) = light narrow and dark wide. */
-    private static final int EYES = Shown.size("page.eyes", 4, 2);
-
     private static final int PAGE_BYTES_MAX = 14 * 1024;
     private static final List<String> LANGUAGES = List.of("en", "zh-CN");
     private static final Pattern NEVER = Pattern.compile(
@@ -34,23 +35,25 @@ final class Onlookers implements AutoCloseable {
             "\\{[0-9]}|\\b(verdict|why|mark|place|note|compare|locate|journey|origin|answer|recall|page|proof)\\.[a-z]");
     private static final Pattern STYLESHEET = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\"");
 
-    private final DemoSite site;
+    private final BrandSite site;
     private final Map<String, Page> eyes = new LinkedHashMap<>();
     private int views;
     private int largest;
     private String largestPage = "";
 
-    Onlookers(DemoSite site, Browser browser) {
+    Onlookers(BrandSite site, Browser browser) {
         this.site = site;
         for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
             for (int width : List.of(NARROW, WIDE)) {
-                if (EYES < 4 && (width == WIDE) != (scheme == ColorScheme.DARK)) {
+                if (!TestSize.isFull() && (width == WIDE) != (scheme == ColorScheme.DARK)) {
                     continue;
                 }
-                BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-                        .setViewportSize(width, 900)
-                        .setColorScheme(scheme)
-                        .setLocale("en"));
+                BrowserContext context = site.newContext(
+                        browser,
+                        new Browser.NewContextOptions()
+                                .setViewportSize(width, 900)
+                                .setColorScheme(scheme)
+                                .setLocale("en"));
                 eyes.put(scheme.name().toLowerCase(Locale.ROOT) + "-" + width, context.newPage());
             }
         }
@@ -62,6 +65,9 @@ final class Onlookers implements AutoCloseable {
             String page = with(address, "lang=" + language);
             weigh(state + " " + language, page);
             for (var eye : eyes.entrySet()) {
+                if (!TestSize.isFull() && language.equals("en") != eye.getKey().startsWith("light")) {
+                    continue;
+                }
                 eye.getValue().navigate(page);
                 assertThat(eye.getValue().getByTestId("verdict").getAttribute("data-state"))
                         .as(page)
@@ -71,14 +77,16 @@ final class Onlookers implements AutoCloseable {
         }
     }
 
-    /** Checks an intermediate page in both languages on a narrow screen. */
+    /** Checks an intermediate page in both languages on a narrow screen; the small size draws only the Chinese one. */
     void look(String name, String address) throws IOException {
         for (String language : LANGUAGES) {
             String page = with(address, "lang=" + language);
             weigh(name + " " + language, page);
-            Page narrow = eyes.values().iterator().next();
-            narrow.navigate(page);
-            judge(name + "-" + language + "-light-" + NARROW, narrow);
+            if (TestSize.isFull() || language.equals("zh-CN")) {
+                Page narrow = eyes.values().iterator().next();
+                narrow.navigate(page);
+                judge(name + "-" + language + "-light-" + NARROW, narrow);
+            }
         }
     }
 

@@ -1,12 +1,12 @@
 package com.jitrace.acceptance.browser;
 
 import com.google.gson.JsonObject;
-import com.microsoft.playwright.Browser;
+import com.jitrace.acceptance.SharedSite;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Makes the things whose pages the demo alone does not show: reports, quality notices, files half imported, one-time links. */
-record OpenedThings(DemoSite site) {
+record OpenedThings(SharedSite site) {
     private OrganisationClient as(String role) {
         return new OrganisationClient(site, site.apiKey(role));
     }
@@ -16,19 +16,11 @@ record OpenedThings(DemoSite site) {
     }
 
     private String part() {
-        return Makers.row(
-                        new OrganisationClient(site, "")
-                                .get("/demo")
-                                .getAsJsonObject()
-                                .get("parts"),
-                        "state",
-                        "ARRIVING")
-                .get("serial")
-                .getAsString();
+        return site.parts("ARRIVING").getFirst().replaceFirst(".*/", "");
     }
 
     /** Things that lists link to. A report about an unknown code goes to the operators. */
-    void fillLists(Browser browser) {
+    void fillLists() {
         for (String state : List.of("SOLD", "UNKNOWN")) {
             as("brand-admin")
                     .post(
@@ -36,7 +28,7 @@ record OpenedThings(DemoSite site) {
                             "{\"kind\":\"OTHER\",\"details\":\"seen on a market\"}");
         }
 
-        try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
             desk.open("quality")
                     .fill("quality-of", part())
                     .fill("quality-words", "Cracks at the edge")

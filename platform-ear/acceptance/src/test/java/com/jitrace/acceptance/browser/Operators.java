@@ -6,11 +6,19 @@ import com.microsoft.playwright.Locator;
 
 /** Two operators at their home pages, which list what waits for each of them. */
 record Operators(Desk one, Desk two) {
+    void findNoProof() {
+        one.open("applications").click("check").isRefused("The domain is not proved");
+    }
+
     void admit(String brand, int codes) {
         one.follow(brand + " asks to come in. Its domain is proved.");
         assertThat(one.page().getByTestId("codes")).hasValue(String.valueOf(codes));
+        one.click("propose").isRefused("GS1 licence first");
+        one.chooseLabel("chosen", brand).fill("codes", String.valueOf(codes));
         one.page().getByTestId("seen").check();
         one.shown("day-operator").click("propose").isTold("It is proposed.");
+        assertThat(one.page().getByTestId("proposal-state").first()).hasText("waits for signatures");
+        assertThat(one.page().getByTestId("approve")).hasCount(0);
         signAll(two);
     }
 

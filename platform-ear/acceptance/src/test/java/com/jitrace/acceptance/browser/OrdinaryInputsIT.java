@@ -3,9 +3,10 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -32,10 +33,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Scans, files and requests as people and their programs bring them, at each place that takes them. */
 class OrdinaryInputsIT {
@@ -44,26 +46,20 @@ class OrdinaryInputsIT {
             "tenant-web/domain/src/test/resources/com/jitrace/app/goods/code/scanned-forms.txt");
     private static final String JSON = "application/json";
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    /** The places share two readers, and each of those gets all forms: the script here, the server's in LabelTextTest. */
+    private static final int EVERY_NTH_FORM = TestSize.of("inputs.everyNthForm", 1, 3);
+
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
+
     private static OrganisationClient brand;
     private static List<String[]> codes;
 
     @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
+    static void start() {
         brand = new OrganisationClient(site, site.apiKey("brand-admin"))
                 .first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id");
         codes = Makers.released(site, brand, brand.id(OrganisationClient.Kind.PRODUCT), 10_000);
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
     }
 
     private static void namesTheKeyboard(Desk desk, String gate) {
@@ -108,13 +104,21 @@ class OrdinaryInputsIT {
                 .toList();
     }
 
+    private static List<String> someForms(String code, String gtin) throws IOException {
+        List<String> all = forms(code, gtin);
+        return IntStream.range(0, all.size())
+                .filter(index -> index % EVERY_NTH_FORM == 0)
+                .mapToObj(all::get)
+                .toList();
+    }
+
     @Test
     void eachFormNamesTheSameItemAtEachPlace() throws IOException {
         String code = codes.get(7)[2];
         String item = code.substring(0, 5) + "/7";
         String gate = gate("Forms");
-        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
-            for (String form : forms(code, codes.get(7)[1])) {
+        try (Desk desk = Desk.signIn(site, "brand-user")) {
+            for (String form : someForms(code, codes.get(7)[1])) {
                 String query = URLEncoder.encode(form, StandardCharsets.UTF_8);
                 String json = new com.google.gson.JsonPrimitive(form).toString();
                 assertThat(site.send(HttpRequest.newBuilder(URI.create(site.url() + "/verify?code=" + query)))
@@ -148,6 +152,8 @@ class OrdinaryInputsIT {
                                 .toString())
                         .as("search " + form)
                         .contains("item.xhtml", code);
+            }
+            for (String form : forms(code, codes.get(7)[1])) {
                 assertThat(desk.page()
                                 .evaluate(
                                         "seen => import('/static/label-text.js').then(reader => reader.codeIn(seen))",
@@ -163,9 +169,9 @@ class OrdinaryInputsIT {
     void eachFormNamesItsItemThroughTheCamera() throws IOException {
         Map<String, String> unseen = new TreeMap<>();
         List<FakeCamera.Symbol> symbols = new ArrayList<>();
-        for (int index = 100; symbols.size() < forms("", "0").size(); index++) {
+        for (int index = 100; symbols.size() < someForms("", "0").size(); index++) {
             String[] row = codes.get(index);
-            String form = forms(row[2], row[1]).get(symbols.size());
+            String form = someForms(row[2], row[1]).get(symbols.size());
             if (FakeCamera.Symbol.canBeDrawn(form)) {
                 symbols.add(FakeCamera.Symbol.scannedAs(form));
                 unseen.put(row[2].substring(0, 5) + "/" + index, form);
@@ -176,10 +182,10 @@ class OrdinaryInputsIT {
         symbols.add(FakeCamera.Symbol.scannedAs("]C110L7"));
         Collections.rotate(symbols, 2);
         Set<String> items = Set.copyOf(unseen.keySet());
-        assertThat(items).hasSizeGreaterThan(30);
+        assertThat(items).hasSizeGreaterThan(30 / EVERY_NTH_FORM);
         String gate = gate("Camera");
         Path film = site.started().home().resolve("forms.y4m");
-        try (Browser seeing = ChromiumFinder.launch(playwright, FakeCamera.glancingAt(film, symbols));
+        try (Browser seeing = ChromiumFinder.launch(site.playwright(), FakeCamera.glancingAt(film, symbols));
                 Desk clerk = Desk.signIn(site, seeing, "brand-clerk")) {
             clerk.page().navigate(site.url() + "/console/receive.xhtml?gate=" + gate);
             GateDesk.connected(clerk.page());
@@ -218,7 +224,7 @@ class OrdinaryInputsIT {
         String file =
                 "Verkäufe\n\nCode;Bundesland;Ort;Datum;Preis\n%s;Hessen;Gießen;%3$s 10:00;9,90\n%s;Limburg;;%3$s;9,90\nSumme;;;;19,80\n"
                         .formatted(codes.get(1)[2], codes.get(2)[2], day);
-        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+        try (Desk desk = Desk.signIn(site, "brand-user")) {
             assertThat(desk.open("goods")
                             .click("to-import")
                             .page()
@@ -260,10 +266,13 @@ class OrdinaryInputsIT {
             brand.post(
                     "/api/v1/products",
                     "text/csv",
-                    template("catalogue-" + language).strip() + ",wine.kind,wine.alcohol,wine.volume\n9 506000 880112,"
-                            + language + ",Dry,White,\"12,50 %\",750 ml");
+                    template("catalogue-" + language).strip() + ",wine.kind,wine.alcohol,wine.volume\n"
+                            + site.gtin(4).replaceFirst("(.)(.{6})", "$1 $2 ") + "," + language
+                            + ",Dry,White,\"12,50 %\",750 ml");
         }
-        assertThat(brand.post("/api/v1/products", "{\"gtin\":\"9506000880112\",\"name\":\"New\",\"descripton\":\"\"}")
+        assertThat(brand.post(
+                                "/api/v1/products",
+                                "{\"gtin\":\"" + site.gtin(4) + "\",\"name\":\"New\",\"descripton\":\"\"}")
                         .get("ignored"))
                 .hasToString("[\"descripton\"]");
         assertThat(Makers.row(brand.get("/api/v1/products"), "name", "New").toString())
@@ -272,16 +281,19 @@ class OrdinaryInputsIT {
 
     @Test
     void aCatalogueIsMatchedAndCorrectedOnThePageByItsOwnerAlone() {
-        try (Desk desk = Desk.signIn(site, browser, "brand-user");
-                Desk other = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-user");
+                Desk other = Desk.signIn(site, "brand-admin")) {
             desk.open("products")
-                    .upload("file", "list.csv", "Preisliste\nEAN;Wein;Beschreibung\n9506000140460;Spätlese;intern\n")
+                    .upload(
+                            "file",
+                            "list.csv",
+                            "Preisliste\nEAN;Wein;Beschreibung\n" + mistyped(site.gtin(5)) + ";Spätlese;intern\n")
                     .click("take-file");
             other.page().navigate(desk.page().url());
             assertThat(other.page().getByTestId("import-summary").innerText()).contains("no such import");
             desk.choose("column-1", "name").click("mend").shown("inputs-catalogue");
 
-            desk.fill("cell-3-0", "9506000140469")
+            desk.fill("cell-3-0", site.gtin(5))
                     .click("mend")
                     .chooseLabel("column-2", "Not used")
                     .click("import-commit")
@@ -289,11 +301,16 @@ class OrdinaryInputsIT {
                     .isTold("1 product is on its way");
         }
         assertThat(Makers.row(brand.get("/api/v1/products"), "name", "Spätlese").toString())
-                .contains("9506000140469")
+                .contains(site.gtin(5))
                 .doesNotContain("intern");
         HttpResponse<String> first = brand.call("GET", "/api/v1/products?limit=1", JSON, "");
         assertThat(JsonParser.parseString(first.body()).getAsJsonArray()).hasSize(1);
         assertThat(first.headers().firstValue("Link").orElseThrow()).contains("?offset=1&limit=1");
+    }
+
+    /** With another check digit. */
+    private static String mistyped(String gtin) {
+        return gtin.substring(0, 12) + (gtin.endsWith("0") ? "1" : "0");
     }
 
     @Test
@@ -303,8 +320,8 @@ class OrdinaryInputsIT {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         ImageIO.write(noise, "png", png);
         assertThat(png.size()).isGreaterThan(12_000_000);
-        try (Desk reader = Desk.stranger(
-                site, browser, "/report/01/" + codes.get(5)[1] + "/21/" + codes.get(5)[2] + "?kind=DIFFERS")) {
+        try (Desk reader =
+                Desk.stranger(site, "/report/01/" + codes.get(5)[1] + "/21/" + codes.get(5)[2] + "?kind=DIFFERS")) {
             reader.upload("photo1", new FilePayload("seal.png", "image/png", png.toByteArray()));
             reader.page().locator("form[method=post] button").first().click();
             reader.page().getByTestId("step-3").waitFor();
@@ -318,7 +335,7 @@ class OrdinaryInputsIT {
                 "/api/v1/packings",
                 "{\"codes\":[\"" + codes.get(6)[2] + "\"],\"sscc\":\"" + sscc + "\",\"region\":\"DE-HE\"}");
         brand.settle();
-        try (Desk desk = Desk.signIn(site, browser, "brand-user")) {
+        try (Desk desk = Desk.signIn(site, "brand-user")) {
             desk.page().navigate(site.url() + "/console/item.xhtml?code=" + sscc);
             assertThat(desk.page().locator("ol.way").innerText()).contains("Hesse");
         }
@@ -357,13 +374,13 @@ class OrdinaryInputsIT {
         String header = "Code;Region;Ort\n";
         String rows = codes.stream().map(row -> row[2] + ";Hessen;Gießen\n").collect(Collectors.joining());
         FilePayload workbook = Workbook.of("", (header + rows).replace(';', ','));
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < TestSize.of("inputs.rounds", 3, 1); round++) {
             long begun = System.nanoTime();
             HttpResponse<String> answer = brand.upload(path, workbook.mimeType, workbook.buffer);
             System.out.printf("inputs: 10,000 rows of a workbook: %.1f s%n", (System.nanoTime() - begun) / 1e9);
             assertThat(answer.body()).contains("\"rows\":10000");
         }
-        for (int times : new int[] {1, 1, 1, 10}) {
+        for (int times : TestSize.isFull() ? List.of(1, 1, 1, 10) : List.of(1, 10)) {
             long begun = System.nanoTime();
             HttpResponse<String> answer = brand.call("POST", path, "text/csv", header + rows.repeat(times));
             System.out.printf("inputs: %d0,000 rows: %.1f s%n", times, (System.nanoTime() - begun) / 1e9);

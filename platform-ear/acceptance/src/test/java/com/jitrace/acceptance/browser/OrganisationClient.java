@@ -6,6 +6,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
+import com.jitrace.acceptance.SignInForm;
 import com.jitrace.launcher.process.Deadline;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -45,22 +47,34 @@ final class OrganisationClient {
 
     private static final Duration WITHIN = Duration.ofSeconds(60);
 
-    private final DemoSite site;
-    private final String key;
+    private final BrandSite site;
+    private final Map<String, String> credentials;
     final Map<Kind, String> ids = new EnumMap<>(Kind.class);
 
-    OrganisationClient(DemoSite site, String key) {
+    OrganisationClient(BrandSite site, String key) {
+        this(site, key.isEmpty() ? Map.of() : Map.of("Authorization", "Bearer " + key));
+    }
+
+    private OrganisationClient(BrandSite site, Map<String, String> credentials) {
         this.site = site;
-        this.key = key;
+        this.credentials = credentials;
+    }
+
+    /** Asks with a session, for a role that may not make a key. */
+    static OrganisationClient signedIn(BrandSite site, String role) {
+        return new OrganisationClient(site, SignInForm.sessionHeaders(site, site.user(role), site.password(role)));
     }
 
     HttpResponse<String> call(String method, String path, String contentType, String body) {
+        return send(
+                method, path, contentType, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
+    }
+
+    private HttpResponse<String> send(String method, String path, String contentType, HttpRequest.BodyPublisher body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(site.url() + path))
                 .header("Content-Type", contentType)
-                .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
-        if (!key.isEmpty()) {
-            request.header("Authorization", "Bearer " + key);
-        }
+                .method(method, body);
+        credentials.forEach(request::header);
         try {
             return site.send(request);
         } catch (IOException e) {
@@ -88,14 +102,7 @@ final class OrganisationClient {
 
     /** Uploads a file by POST and returns the answer, whatever its status is. */
     HttpResponse<String> upload(String path, String contentType, byte[] content) {
-        try {
-            return site.send(HttpRequest.newBuilder(URI.create(site.url() + path))
-                    .header("Content-Type", contentType)
-                    .header("Authorization", "Bearer " + key)
-                    .POST(BodyPublishers.ofByteArray(content)));
-        } catch (IOException e) {
-            throw new AssertionError("no answer from " + path, e);
-        }
+        return send("POST", path, contentType, BodyPublishers.ofByteArray(content));
     }
 
     /** Uploads a document or video and returns its hash. */
@@ -139,6 +146,7 @@ final class OrganisationClient {
                         () -> !get("/api/v1/jobs").toString().matches(".*\"state\":\"(WAITING|RUNNING)\".*")
                                 && !get("/api/v1/submissions").toString().contains("\"WAITING\"")))
                 .isTrue();
+        site.awaitProjected();
     }
 
     /** Remembers the first id in this field of a list. */

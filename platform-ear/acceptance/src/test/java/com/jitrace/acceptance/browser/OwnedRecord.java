@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.jitrace.acceptance.BrandSite;
 import com.microsoft.playwright.Browser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Holds the forms of an item's state against each other. */
-record OwnedRecord(DemoSite site, Browser browser, OrganisationClient brand) {
+record OwnedRecord(BrandSite site, Browser browser, OrganisationClient brand) {
     /** Page, JSON, proof and a read model that is built anew. */
     void isEverywhere(String code, String state) {
         isEverywhere(code, state, "ok");

@@ -3,11 +3,11 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.chain.merkle.Hash;
-import com.jitrace.rules.Shown;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,27 +15,24 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** People with phones own items, show them, hand them on, lose their keys and get them back; a shop sells without a network. */
-@Tag("show-owners")
 class OwnersIT {
-    private static final int WIPES = Shown.size("owners.wipes", 200, 2);
+    private static final int WIPES = TestSize.of("owners.wipes", 200, 2);
     private static final int FIRST_LOAD_BYTES_MAX = 60 << 10;
     private static final Deque<SealedLabel> LABELS = new ArrayDeque<>();
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
+
     private static OrganisationClient brand;
     private static OrganisationClient visitor;
     private static OwnedRecord onRecord;
@@ -45,14 +42,10 @@ class OwnersIT {
     @BeforeAll
     static void start() throws IOException {
         Files.createDirectories(Phone.FILES);
-        site = DemoSite.open("owners", Map.of("JITRACE_PROXIES", "127.0.0.1"));
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         visitor = new OrganisationClient(site, "");
-        onRecord = new OwnedRecord(site, browser, brand);
-        String product = Makers.row(
-                        brand.get("/api/v1/products"), "gtin", site.item("OPEN").replaceFirst(".*/01/(\\d+)/.*", "$1"))
+        onRecord = new OwnedRecord(site, site.browser(), brand);
+        String product = Makers.row(brand.get("/api/v1/products"), "gtin", "0" + site.gtin(1))
                 .get("id")
                 .getAsString();
         int count = WIPES + 30;
@@ -63,13 +56,6 @@ class OwnersIT {
         brand.post("/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":0,\"last\":" + (count - 1) + "}");
         SecondBrand.codes(brand, new OrganisationClient(site, site.apiKey("brand-admin-2")), batch)
                 .forEach(row -> LABELS.add(new SealedLabel(row[2], row[3], row[4])));
-    }
-
-    @AfterAll
-    static void stop() {
-        System.out.println("owners: " + Phone.VIEWS + " views checked with axe");
-        playwright.close();
-        site.close();
     }
 
     static List<String> languages() {
@@ -88,12 +74,12 @@ class OwnersIT {
     void twoPhonesScanClaimAndHandOver() throws IOException {
         SealedLabel label = LABELS.remove();
         try (Browser filming = ChromiumFinder.launch(
-                        playwright,
+                        site.playwright(),
                         FakeCamera.seeing(
                                 site.started().home().resolve("label.y4m"),
                                 List.of(FakeCamera.Symbol.qr(label.link()))));
                 Phone first = new Phone(site, filming, "en").withoutLooking();
-                Phone second = new Phone(site, browser, "en").withoutLooking()) {
+                Phone second = new Phone(site, site.browser(), "en").withoutLooking()) {
             long begun = System.nanoTime();
             first.open("/m/").tap("scan.camera", "claim").sees("claim.scratch").picture("film-1");
             first.enterPurchase(label.hidden()).sees("keep.text").picture("film-2");
@@ -147,8 +133,8 @@ class OwnersIT {
     @MethodSource("languages")
     void anOwnerShowsTheItemReportsItStolenAndReturnsIt(String language) throws IOException {
         SealedLabel label = LABELS.remove();
-        try (Phone owner = new Phone(site, browser, language);
-                Phone reader = new Phone(site, browser, language)) {
+        try (Phone owner = new Phone(site, site.browser(), language);
+                Phone reader = new Phone(site, site.browser(), language)) {
             owner.open("/m/").type("code", label.hidden()).tap("scan.check").sees("refused.HIDDEN_SCANNED");
             owner.type("code", label.code())
                     .tap("scan.check", "claim")
@@ -216,8 +202,8 @@ class OwnersIT {
         brand.post("/api/v1/sales", "{\"codes\":[\"" + other.code() + "\"],\"region\":\"DE-BE\"}");
         brand.settle();
         onRecord.isEverywhere(other.code(), "SOLD");
-        try (Phone seller = new Phone(site, browser, language);
-                Phone buyer = new Phone(site, browser, language)) {
+        try (Phone seller = new Phone(site, site.browser(), language);
+                Phone buyer = new Phone(site, site.browser(), language)) {
             claim(seller, one, "none");
             seller.open("/m/#claim/" + other.code())
                     .type("inner", other.hidden())
@@ -249,9 +235,9 @@ class OwnersIT {
     @MethodSource("languages")
     void anOwnerStopsAStrangersRecoveryAndChangesTheKey(String language) {
         SealedLabel label = LABELS.remove();
-        try (Phone owner = new Phone(site, browser, language);
-                Phone stranger = new Phone(site, browser, language);
-                Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Phone owner = new Phone(site, site.browser(), language);
+                Phone stranger = new Phone(site, site.browser(), language);
+                Desk desk = Desk.signIn(site, "brand-admin")) {
             String seen = claim(owner, label, "sheet");
             stranger.open("/c/" + label.code())
                     .look("verdict-owned")
@@ -305,7 +291,7 @@ class OwnersIT {
     @Test
     void ownersComeBackAfterTheBrowserForgotEverything() {
         for (int seed = 0; seed < WIPES; seed++) {
-            try (Phone phone = new Phone(site, browser, "en").withoutLooking()) {
+            try (Phone phone = new Phone(site, site.browser(), "en").withoutLooking()) {
                 String sheet = claim(phone, LABELS.remove(), seed % 2 == 0 ? "sheet" : "passkey");
                 phone.wipe().tap("restore");
                 if (sheet.isEmpty()) {
@@ -331,7 +317,7 @@ class OwnersIT {
     void salesWithoutANetworkAreRecordedOnceEach(String language) throws IOException {
         List<String> codes =
                 Stream.generate(LABELS::remove).limit(5).map(SealedLabel::code).toList();
-        try (Phone shop = new Phone(site, browser, language)) {
+        try (Phone shop = new Phone(site, site.browser(), language)) {
             Page page = shop.open("/m/#work").sees("work.who").page();
             shop.open("/console/")
                     .type("name", site.user("brand-user"))
@@ -383,7 +369,7 @@ class OwnersIT {
 
     @Test
     void theFirstLoadIsSmall() {
-        try (Phone phone = new Phone(site, browser, "zh-CN")) {
+        try (Phone phone = new Phone(site, site.browser(), "zh-CN")) {
             Number bytes = (Number) phone.open("/m/")
                     .sees("scan.point")
                     .page()

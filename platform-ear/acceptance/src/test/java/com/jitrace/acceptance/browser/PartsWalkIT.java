@@ -4,12 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Running;
+import com.jitrace.acceptance.Screenshots;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,25 +18,22 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Parts from the supplier to the consumer's page, with nothing but the console's pages: registered by hand and by a file, shipped, received at the
  * gate, built in, traced both ways, recalled by the supplier's delivery.
  */
-@Tag("show-parts-1")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PartsWalkIT {
     private static final String NAME = "Shaft 10";
-    private static final String GTIN = "9506000140452";
     private static final int BY_HAND = 3;
-    private static final int BY_FILE = 2_000;
+    private static final int BY_FILE = TestSize.of("walk.parts", 2_000, 30);
     private static final int REGISTERED = BY_HAND + BY_FILE;
     /** The index of a part that is registered and not shipped. */
     private static final int KEPT = REGISTERED - 1;
@@ -54,9 +52,9 @@ class PartsWalkIT {
     private static final Duration FILE_WITHIN = Duration.ofMinutes(5);
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
+
     private static OrganisationClient maker;
     private static OrganisationClient supplier;
     private static String shaft = "";
@@ -69,10 +67,7 @@ class PartsWalkIT {
     private static List<String[]> boxes = List.of();
 
     @BeforeAll
-    static void aSupplierMayMakeAPartNumber() throws IOException {
-        site = DemoSite.open("partswalk");
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
+    static void aSupplierMayMakeAPartNumber() {
         maker = new OrganisationClient(site, site.apiKey("brand-admin"));
         supplier = new OrganisationClient(site, site.apiKey("supplier"));
         gearbox = maker.get("/api/v1/products")
@@ -81,37 +76,29 @@ class PartsWalkIT {
                 .getAsJsonObject()
                 .get("id")
                 .getAsString();
-        shaft = Makers.partNumber(maker, GTIN, NAME);
-        String party = Makers.row(maker.get("/api/v1/partners"), "name", "Nordlicht Handel")
-                .get("party")
-                .getAsString();
+        shaft = Makers.partNumber(maker, site.gtin(4), NAME);
+        String party = site.brand().party(site.partner());
         Makers.authorise(maker, party, shaft, "[\"commission\",\"ship\"]");
         maker.post("/api/v1/allotments", Makers.allot(party, shaft, DRAWN));
         boxes = Makers.released(site, maker, gearbox, 2);
     }
 
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
-
     @Test
     @Order(1)
     void fromTheSuppliersPartToTheConsumersPage() throws IOException {
-        try (Desk desk = Desk.signIn(site, browser, "supplier")) {
+        try (Desk desk = Desk.signIn(site, "supplier")) {
             theSupplierDraws(desk);
             theSupplierRegisters(desk);
             theSupplierShips(desk);
         }
         anAdministratorOpensGatesAndSaysWhatIsShown();
-        try (Desk clerk = Desk.signIn(site, browser, "brand-clerk")) {
+        try (Desk clerk = Desk.signIn(site, "brand-clerk")) {
             theGateTakesGoodParts(clerk);
             theGateRefusesEachBadPartWithItsReason(clerk);
             theGateMeasures(clerk);
         }
         String box = boxes.get(0)[2];
-        try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
             thePartsAreBuiltIn(desk, box);
             thePartsAreTraced(desk, box);
             theConsumerReadsWhatIsInside();
@@ -122,14 +109,14 @@ class PartsWalkIT {
     @Test
     @Order(2)
     void aManufacturersWeekWithANewSupplier() {
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin");
-                Desk clerk = Desk.signIn(site, browser, "brand-clerk")) {
-            new PartsWeek(site, browser, admin, clerk).run();
+        try (Desk admin = Desk.signIn(site, "brand-admin");
+                Desk clerk = Desk.signIn(site, "brand-clerk")) {
+            new PartsWeek(site, site.browser(), admin, clerk).run();
         }
     }
 
     private static void theSupplierDraws(Desk desk) {
-        desk.open("supplies").chooseLabel("draw-offer", NAME + " · Domaine du Moulin");
+        desk.open("supplies").chooseLabel("draw-offer", NAME + " · " + site.brandName());
         desk.fill("draw-count", String.valueOf(DRAWN)).click("draw").isTold("is on its way to the chain");
         ref = desk.page().getByTestId("draw-ref").first().innerText();
         Makers.untilThere(supplier, ref);
@@ -145,7 +132,7 @@ class PartsWalkIT {
 
     private static void theSupplierRegisters(Desk desk) {
         desk.open("partrecords")
-                .chooseLabel("record-offer", NAME + " · Domaine du Moulin")
+                .chooseLabel("record-offer", NAME + " · " + site.brandName())
                 .click("record-choose");
         for (int i = 0; i < BY_HAND; i++) {
             SuppliersIT.fill(desk, code(i), i, "10.05").isTold("is on its way to the chain");
@@ -160,13 +147,13 @@ class PartsWalkIT {
         assertThat(desk.page().getByTestId("bad-row").first()).hasText("2");
         desk.shown("walk-file-fault");
         desk.open("partrecords").upload("file", "shafts.csv", file).click("records-check");
-        assertThat(desk.page().getByTestId("records-summary")).containsText("2,000");
+        assertThat(desk.page().getByTestId("records-summary")).containsText(String.format("%,d", BY_FILE));
         desk.fill("fgoods-region", "FR-ARA").click("records-commit");
         assertThat(desk.page().getByTestId("records-receipt")).isVisible();
         desk.shown("walk-file");
         supplier.settle(FILE_WITHIN);
         nothingRefused(supplier);
-        System.out.println("parts-1: " + BY_HAND + " parts registered by hand and " + BY_FILE + " by a file, final");
+        System.out.println("parts: " + BY_HAND + " parts registered by hand and " + BY_FILE + " by a file, final");
     }
 
     private static void theSupplierShips(Desk desk) {
@@ -187,7 +174,7 @@ class PartsWalkIT {
     }
 
     private static void anAdministratorOpensGatesAndSaysWhatIsShown() {
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk admin = Desk.signIn(site, "brand-admin")) {
             openGate(admin, "Dock 1", "NONE");
             openGate(admin, "Measuring room", "EVERY");
             admin.page().navigate(site.url() + "/console/bill.xhtml?product=" + gearbox);
@@ -228,7 +215,7 @@ class PartsWalkIT {
                 .hasCount(BUILT_IN.size());
         assertThat(page.getByTestId("answer")).containsText(NAME + " · " + code(BUILT_IN.getLast()));
         clerk.shown("walk-gate-accepted");
-        System.out.println("parts-1: the gate took " + BUILT_IN.size() + " parts, all on record");
+        System.out.println("parts: the gate took " + BUILT_IN.size() + " parts, all on record");
     }
 
     private static void theGateRefusesEachBadPartWithItsReason(Desk clerk) {
@@ -271,8 +258,8 @@ class PartsWalkIT {
     private static void refused(Desk clerk, String code, String decision, String words, String shot) {
         GateDesk.wedge(clerk.page(), code);
         GateDesk.answered(clerk.page(), decision, words);
-        clerk.shown("walk-gate-" + shot);
-        System.out.println("parts-1: " + decision + ": " + words);
+        Screenshots.ofPage(clerk.page(), "walk-gate-" + shot);
+        System.out.println("parts: " + decision + ": " + words);
     }
 
     private static void theGateMeasures(Desk clerk) {
@@ -287,7 +274,7 @@ class PartsWalkIT {
         GateDesk.measure(page, "10.0", "60", "plastic");
         GateDesk.answered(page, "REJECT", "It is not the part that was specified.");
         clerk.shown("walk-gate-specification");
-        try (Desk desk = Desk.signIn(site, browser, "supplier")) {
+        try (Desk desk = Desk.signIn(site, "supplier")) {
             Page answers = desk.follow("not accepted at the gate")
                     .shown("walk-gate-answers")
                     .page();
@@ -330,7 +317,7 @@ class PartsWalkIT {
         desk.inBoth("walk-trace-back");
         trace(desk, "forward", code(3), 2);
         assertThat(desk.page().getByTestId("way-jump").last()).containsText("from Lisbon");
-        System.out.println("parts-1: a step is flagged: "
+        System.out.println("parts: a step is flagged: "
                 + desk.page().getByTestId("way-jump").last().innerText());
         assertThat(desk.page().locator("main")).containsText(boxes.get(0)[2].substring(0, 5));
         desk.inBoth("walk-trace-forward");
@@ -349,7 +336,7 @@ class PartsWalkIT {
     }
 
     private static void theConsumerReadsWhatIsInside() throws IOException {
-        try (Visitor visitor = new Visitor(site, browser)) {
+        try (Visitor visitor = new Visitor(site, site.browser())) {
             visitor.sees(page(0), "OPEN", "One check is still open.", "尚有一项未核对。");
             assertThat(visitor.text()).contains("里面有什么", NAME, "4件", "由授权供应商制造");
             assertThat(visitor.read(page(0), "en")).doesNotContain(ref + "/", code(0), "S-0");
@@ -373,7 +360,7 @@ class PartsWalkIT {
                 .isTold("Another administrator decides.")
                 .shown("walk-recall-asked");
         int decided = 0;
-        try (Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
+        try (Desk second = Desk.signIn(site, "brand-admin-2")) {
             second.open("approvals").shown("walk-recall-approvals");
             while (second.page().getByTestId("approve").count() > 0) {
                 second.click("approve").isTold("Approved.");
@@ -384,7 +371,7 @@ class PartsWalkIT {
         assertThat(decided).isPositive();
         maker.settle();
         nothingRefused(maker);
-        try (Visitor visitor = new Visitor(site, browser)) {
+        try (Visitor visitor = new Visitor(site, site.browser())) {
             visitor.sees(page(0), "RECALLED", "The shaft can break. Bring it to a workshop", "产品召回：请停止使用。");
             keep("RECALLED", "part-recalled");
             assertThat(visitor.read(page(0), "en")).contains("has recalled this part");
@@ -393,7 +380,7 @@ class PartsWalkIT {
                     .doesNotContain("The shaft can break");
         }
         System.out.println(
-                "parts-1: recalled by the delivery " + ref + " in " + decided + " decisions of a second person");
+                "parts: recalled by the delivery " + ref + " in " + decided + " decisions of a second person");
     }
 
     /** Copies the visitor's screenshot to the documentation, if {@code -Djitrace.screens=true} asks for it. */

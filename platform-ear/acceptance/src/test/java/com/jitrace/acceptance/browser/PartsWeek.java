@@ -3,7 +3,9 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
@@ -26,14 +28,14 @@ import org.apache.pdfbox.text.PDFTextStripper;
 
 /** A week of a maker of brakes on the console's pages: administrator, new supplier, clerk and auditor. Products and the brakes' codes come by REST. */
 final class PartsWeek {
-    private static final int SEALS = Integer.getInteger("jitrace.week.seals", 300);
+    private static final int SEALS = TestSize.of("jitrace.week.seals", 5_000, 300);
     private static final String SEAL = "Piston seal";
     private static final String SUPPLIER = "Dichtwerk Alb";
     private static final String PASSWORD = "seven seals of rubber";
     private static final String LOT = "SEAL-LOT-7";
     private static final Pattern LAST_PLACE = Pattern.compile("^DE-BW · ");
 
-    private final DemoSite site;
+    private final FreshBrand site;
     private final Browser browser;
     private final Desk admin;
     private final Desk clerk;
@@ -41,13 +43,16 @@ final class PartsWeek {
     private final String seal;
     private final String brake;
 
-    PartsWeek(DemoSite site, Browser browser, Desk admin, Desk clerk) {
+    PartsWeek(FreshBrand site, Browser browser, Desk admin, Desk clerk) {
         this.site = site;
         this.browser = browser;
         this.admin = admin;
         this.clerk = clerk;
         maker = new OrganisationClient(site, site.apiKey("brand-admin"));
-        maker.post("/api/v1/products", "text/csv", "gtin,name\n9506000140469," + SEAL + "\n9506000140476,Disc brake\n");
+        maker.post(
+                "/api/v1/products",
+                "text/csv",
+                "gtin,name\n%s,%s\n%s,Disc brake\n".formatted(site.gtin(5), SEAL, site.gtin(6)));
         maker.settle();
         seal = Makers.row(maker.get("/api/v1/products"), "name", SEAL).get("id").getAsString();
         brake = Makers.row(maker.get("/api/v1/products"), "name", "Disc brake")
@@ -73,7 +78,9 @@ final class PartsWeek {
         }
         System.out.println("week: " + (Desk.clicks() - clicks) + " clicks");
         extendTheBill();
-        GateDay.onASlowPhone(clerk);
+        if (TestSize.isFull()) {
+            GateDay.onASlowPhone(clerk);
+        }
     }
 
     private void specify() {
@@ -131,7 +138,7 @@ final class PartsWeek {
                                 .substring(site.url().length()));
                 Desk first = Desk.signIn(site, browser, "operator");
                 Desk second = Desk.signIn(site, browser, "operator-2")) {
-            assertThat(sara.page().getByTestId("invited-by")).containsText(", Domaine du Moulin");
+            assertThat(sara.page().getByTestId("invited-by")).containsText(", " + site.brandName());
             sara.fill("password", PASSWORD).click("join");
             first.open("organisations").click("admit-wanted");
             second.open("proposals").click("approve");
@@ -214,7 +221,7 @@ final class PartsWeek {
                 .click("promise")
                 .isTold("Your customer is told");
         supplier.open("supplies")
-                .chooseLabel("draw-offer", SEAL + " · Domaine du Moulin")
+                .chooseLabel("draw-offer", SEAL + " · " + site.brandName())
                 .fill("draw-count", String.valueOf(SEALS))
                 .click("draw");
         until(supplier, supplier.page().locator("[data-testid=draw-state].final"));
@@ -251,7 +258,7 @@ final class PartsWeek {
     /** Returns the numbers that are printed on the cases. */
     private List<String> packAndShip(Desk supplier) {
         assertThat(supplier.open("partrecords")
-                        .chooseLabel("record-offer", SEAL + " · Domaine du Moulin")
+                        .chooseLabel("record-offer", SEAL + " · " + site.brandName())
                         .click("record-choose")
                         .page()
                         .getByTestId("goods-region"))
@@ -282,7 +289,7 @@ final class PartsWeek {
                 .isVisible();
         maker.settle();
         assertThat(admin.open("incoming").page().locator("main").innerText())
-                .doesNotContainPattern("Domaine du Moulin\\s*→\\s*Domaine du Moulin");
+                .doesNotContainPattern(site.brandName() + "\\s*→\\s*" + site.brandName());
         clerk.click(row(clerk, seals.get(GateDay.MISMEASURED)).getByTestId("to-letin"))
                 .click("letin")
                 .isRefused("Write why");
@@ -309,7 +316,7 @@ final class PartsWeek {
                         .page()
                         .locator("main"))
                 .containsText("Gate: put aside, out of tolerance");
-        assertThat(supplier.page().locator("main")).containsText("Domaine du Moulin");
+        assertThat(supplier.page().locator("main")).containsText(site.brandName());
         assertThat(supplier.page().getByTestId("way-step").last()).containsText("Sent back");
         assertThat(admin.open("goods").page().locator("main"))
                 .containsText(seals.getFirst().substring(0, 5) + " · 1 item");

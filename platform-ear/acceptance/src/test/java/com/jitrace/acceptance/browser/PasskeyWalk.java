@@ -5,33 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
 import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.RequestOptions;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** A distributor with Chromium's virtual authenticator and an authenticator app. */
 final class PasskeyWalk implements AutoCloseable {
     private static final String ROLE = "distributor";
 
-    private final DemoSite site;
+    private final BrandSite site;
     private final String url;
     private final Desk desk;
     private final Page page;
     private final CDPSession devices;
 
-    PasskeyWalk(DemoSite site, Browser browser) {
+    PasskeyWalk(BrandSite site, Browser browser) {
         this.site = site;
         String named = site.url().replace("127.0.0.1", "localhost");
         url = named;
@@ -129,24 +125,11 @@ final class PasskeyWalk implements AutoCloseable {
         String secret =
                 desk.fill("phone", "Phone").page().getByTestId("app-secret").innerText();
         desk.fill("code", "12").click("add-app").isRefused("not right").shown("console-factors-app");
-        desk.fill("code", code(secret, 0)).click("add-app");
+        desk.fill("code", AuthenticatorApp.code(secret, 0)).click("add-app");
         assertThat(page.getByTestId("recovery-code")).hasCount(10);
         thePasswordAloneOpensNothing();
-        desk.fill("code", code(secret, 1)).click("confirm");
+        desk.fill("code", AuthenticatorApp.code(secret, 1)).click("confirm");
         assertThat(page.getByTestId("who")).isVisible();
-    }
-
-    private static String code(String secret, int stepsAhead) throws GeneralSecurityException {
-        byte[] number = secret.chars()
-                .mapToObj(sign -> BigInteger.valueOf(sign < 'A' ? sign - '2' + 26 : sign - 'A'))
-                .reduce(BigInteger.ONE, (all, five) -> all.shiftLeft(5).or(five))
-                .toByteArray();
-        Mac mac = Mac.getInstance("HmacSHA1");
-        mac.init(new SecretKeySpec(number, 1, 20, "HmacSHA1"));
-        byte[] hash = mac.doFinal(ByteBuffer.allocate(8)
-                .putLong(System.currentTimeMillis() / 30_000 + stepsAhead)
-                .array());
-        return "%06d".formatted((ByteBuffer.wrap(hash).getInt(hash[19] & 15) & Integer.MAX_VALUE) % 1_000_000);
     }
 
     private void awaitOn(String name, String id) {
@@ -159,11 +142,7 @@ final class PasskeyWalk implements AutoCloseable {
     }
 
     private void change(String sql) throws SQLException {
-        var server = site.started().database();
-        try (Connection connection = DriverManager.getConnection(
-                        server.url() + "jitracecontrol",
-                        server.administrator().user(),
-                        server.administrator().password());
+        try (Connection connection = site.connect("jitracecontrol");
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate(sql)).isPositive();
         }

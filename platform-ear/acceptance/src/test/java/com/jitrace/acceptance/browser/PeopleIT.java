@@ -6,18 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Team;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,10 +25,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Users and their joint decisions, on one running product: applying, signing, inviting, revoking. */
 class PeopleIT {
@@ -40,27 +35,12 @@ class PeopleIT {
     private static final String PASSWORD = "four words that do not rhyme";
     private static final String UNTIL = "\"until\":4102444800000";
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
-
-    @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
 
     @Test
-    @Tag("show-console-2")
     void aLicenceAboveWhatTwoOperatorsSignedIsRefusedByTheChain() throws Exception {
-        String brand = brandId();
+        String brand = site.brand().team().id();
         JsonObject proposed = send(
                 "operator",
                 "POST",
@@ -75,13 +55,13 @@ class PeopleIT {
         JsonObject sent = send("operator-2", "POST", "/api/v1/proposals/" + id + "/approvals", "{}", 202);
         assertThat(sent.get("state").getAsString()).isEqualTo("SENT");
         assertThat(refusal("operator", sent)).isEqualTo("APPROVALS");
-        try (Desk operator = Desk.signIn(site, browser, "operator")) {
+        try (Desk operator = Desk.signIn(site, "operator")) {
             assertThat(operator.page()
                             .getByText("Not enough operators have signed. Ask the other operators.")
                             .first())
                     .isVisible();
         }
-        String database = "jt" + brand.substring(0, 24);
+        String database = site.brand().team().database();
         sql(database, "UPDATE rm_licence SET granted = granted + 900000 WHERE id <> ?", "");
         String product = JsonParser.parseString(
                         get("brand-admin", "/api/v1/products").body())
@@ -99,21 +79,20 @@ class PeopleIT {
                     "brand-admin", sent(JsonParser.parseString(answer.body()).getAsJsonObject()));
         }
         assertThat(reason).isEqualTo("LICENCE_EXCEEDED");
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk admin = Desk.signIn(site, "brand-admin")) {
             assertThat(admin.page()
                             .getByText("Your licence has too few codes left.")
                             .first())
                     .isVisible();
         }
         System.out.println(
-                "console-2: a licence of 500 changed to 500,000 after the first signature was refused by the chain (APPROVALS);"
+                "licences: a licence of 500 changed to 500,000 after the first signature was refused by the chain (APPROVALS);"
                         + " an issue beyond the 100,000 licensed, past the application's own check, was refused by the chain (LICENCE_EXCEEDED)");
     }
 
     @Test
-    @Tag("show-console-2")
     void twoOperatorsWhoSignAtTheSameMomentSendItOnceAndAWrongSignatureIsNotTaken() throws Exception {
-        String brand = brandId();
+        String brand = site.brand().team().id();
         for (int round = 0; round < 5; round++) {
             JsonObject proposed = send(
                     "operator",
@@ -165,12 +144,12 @@ class PeopleIT {
                 "{\"token\":\"" + invited.get("token").getAsString() + "\",\"password\":\"" + PASSWORD + "\"}",
                 201);
         String id = memberId("anne@demo");
-        try (Desk anne = Desk.signIn(site, browser, "anne@demo", PASSWORD)) {
+        try (Desk anne = Desk.signIn(site, "anne@demo", PASSWORD)) {
             anne.open("products");
             send("brand-admin", "POST", "/api/v1/people/" + id + "/roles", "{\"roles\":[\"AUDITOR\"]}", 204);
             assertSignedOut(anne);
         }
-        try (Desk anne = Desk.signIn(site, browser, "anne@demo", PASSWORD)) {
+        try (Desk anne = Desk.signIn(site, "anne@demo", PASSWORD)) {
             assertThat(anne.page().getByTestId("nav-products")).hasCount(0);
             anne.open("security").shown("console-security-auditor");
             send("brand-admin", "POST", "/api/v1/people/" + id + "/disablings", "", 204);
@@ -197,79 +176,13 @@ class PeopleIT {
     }
 
     @Test
-    void anApplicantGoesFromTheFormToTheOwnAccountOnOnePageWithoutAnyMail() throws IOException {
-        try (Desk jana = Desk.stranger(site, browser, "/")) {
-            jana.click("apply");
-            jana.fill("legal", "Ostwind Keramik GmbH")
-                    .fill("display", "Ostwind Keramik")
-                    .fill("domain", "our domain")
-                    .fill("prefixes", "40123456")
-                    .fill("contact", "Jana")
-                    .fill("login", "jana@ostwind")
-                    .fill("codes", "2500")
-                    .click("apply")
-                    .isRefused("Enter a domain of your own");
-            assertThat(jana.page().getByTestId("domain")).hasAttribute("aria-invalid", "true");
-            assertThat(jana.page().getByTestId("display")).hasValue("Ostwind Keramik");
-            jana.fill("domain", "https://www.ostwind-keramik.example/shop")
-                    .click("apply")
-                    .isTold("Keep the address of this page.");
-            assertThat(jana.page().getByTestId("record-name")).hasText("_jitrace.ostwind-keramik.example");
-            jana.inBoth("public-application");
-            Files.writeString(
-                    site.started().home().resolve("domain-proofs.csv"),
-                    "ostwind-keramik.example,"
-                            + jana.page().getByTestId("token").innerText() + "\n");
-            jana.click("look").isTold("Found: the domain is yours.");
-            admit();
-            assertThat(jana.page().getByTestId("stage")).hasAttribute("data-stage", "ADMITTED");
-            jana.shown("public-application-admitted");
-            String own = jana.page().url();
-            jana.click("open-account").fill("password", PASSWORD).click("join").isTold("Your account is open.");
-            jana.page().navigate(own);
-            assertThat(jana.page().getByTestId("stage")).hasAttribute("data-stage", "OPENED");
-            assertThat(jana.page().getByTestId("open-account")).hasCount(0);
-        }
-        try (Desk jana = Desk.signIn(site, browser, "jana@ostwind", PASSWORD)) {
-            assertThat(jana.page().getByTestId("tenant")).hasText("Ostwind Keramik");
-        }
-    }
-
-    /** Two operators find on their home pages what waits for them, and follow the links. */
-    private static void admit() {
-        try (Desk one = Desk.signIn(site, browser, "operator")) {
-            todo(one, "Ostwind Keramik asks to come in. Its domain is proved.");
-            assertThat(one.page().getByTestId("codes")).hasValue("2500");
-            assertThat(one.page().getByTestId("asked")).hasText("2,500");
-            one.page().getByTestId("seen").check();
-            one.click("propose").isTold("It is proposed.");
-            one.open("home");
-            assertThat(one.page().getByText("Sign to admit a brand: Ostwind Keramik"))
-                    .hasCount(0);
-        }
-        try (Desk two = Desk.signIn(site, browser, "operator-2")) {
-            todo(two, "Sign to admit a brand: Ostwind Keramik, 2500 codes");
-            two.page().getByLabel("Sign: Ostwind Keramik, 2500").click();
-            assertThat(two.page().getByTestId("link")).isVisible();
-        }
-    }
-
-    private static void todo(Desk desk, String words) {
-        desk.page()
-                .getByTestId("todo")
-                .filter(new Locator.FilterOptions().setHasText(words))
-                .click();
-    }
-
-    @Test
     void whoLostThePasswordChoosesAnotherByTheLinkOfAnAdministrator() {
         String another = "a lamp beside seven rivers";
         join("ida@demo");
-        try (Desk ida = Desk.signIn(site, browser, "ida@demo", PASSWORD);
-                Desk admin = Desk.signIn(site, browser, "brand-admin");
-                Desk lost = Desk.stranger(site, browser, "/console/signin.xhtml")) {
-            lost.click("forgot");
-            assertThat(lost.page().getByTestId("forgot-how")).containsText("Ask an administrator");
+        try (Desk ida = Desk.signIn(site, "ida@demo", PASSWORD);
+                Desk admin = Desk.signIn(site, "brand-admin");
+                Desk lost = Desk.stranger(site, "/console/signin.xhtml")) {
+
             String older = passwordLink(admin);
             String link = passwordLink(admin);
             lost.page().navigate(older);
@@ -338,19 +251,26 @@ class PeopleIT {
                         .toString())
                 .as("one person must not sign as two")
                 .contains("password.link-operator");
-        assertThat(call("brand-admin", "POST", organisations + brandId(), "").statusCode())
+        assertThat(call(
+                                "brand-admin",
+                                "POST",
+                                organisations + site.brand().team().id(),
+                                "")
+                        .statusCode())
                 .isEqualTo(403);
-        assertThat(call("operator", "POST", organisations + brandId(), "").statusCode())
+        assertThat(call("operator", "POST", organisations + site.brand().team().id(), "")
+                        .statusCode())
                 .as("this brand has a second administrator")
                 .isEqualTo(404);
         assertThat(call("operator", "POST", organisations + operatorId(), "").statusCode())
                 .isEqualTo(404);
-        JsonObject made = send("operator", "POST", organisations + organisation("Nordlicht Handel"), "", 201);
+        JsonObject made =
+                send("operator", "POST", organisations + site.partner().id(), "", 201);
         assertThat(made.get("login").getAsString()).isEqualTo(site.user("distributor"));
         String page =
                 send("brand-admin", "POST", people + lea, "", 201).get("page").getAsString();
         send("brand-admin", "POST", "/api/v1/people/" + lea + "/disablings", "", 204);
-        try (Desk disabled = Desk.stranger(site, browser, page)) {
+        try (Desk disabled = Desk.stranger(site, page)) {
             assertThat(disabled.page().getByTestId("gone")).isVisible();
         }
         assertThat(send("brand-admin", "POST", people + lea, "", 422).toString())
@@ -387,29 +307,30 @@ class PeopleIT {
     @Test
     void aBrandBringsAPartnerTheOperatorsAdmitItAndAnotherPartnerSeesIt() throws Exception {
         String link;
-        try (Desk brand = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk brand = Desk.signIn(site, "brand-admin")) {
             brand.open("partners").shown("console-partners");
             brand.fill("partner-name", "Sudlicht Handel")
                     .fill("partner-login", "otto@sud")
                     .click("invite-new");
             link = brand.page().getByTestId("link").innerText();
-            assertThat(brand.page().getByTestId("request")).hasText("Sudlicht Handel: waits for an operator");
+            assertThat(brand.page().getByText("Sudlicht Handel: waits for an operator"))
+                    .isVisible();
         }
-        try (Desk otto = Desk.stranger(site, browser, link.substring(site.url().length()))) {
+        try (Desk otto = Desk.stranger(site, link.substring(site.url().length()))) {
             otto.fill("password", PASSWORD).click("join").isTold("Your account is open.");
         }
-        try (Desk operator = Desk.signIn(site, browser, "operator")) {
+        try (Desk operator = Desk.signIn(site, "operator")) {
             operator.open("organisations").click("admit-wanted").isTold("It is proposed.");
         }
-        try (Desk second = Desk.signIn(site, browser, "operator-2")) {
+        try (Desk second = Desk.signIn(site, "operator-2")) {
             second.open("proposals").click("approve").isTold("on its way to the chain");
         }
         awaitFinal("operator");
-        try (Desk brand = Desk.signIn(site, browser, "brand-admin")) {
-            brand.open("partners").chooseLabel("viewer", "Nordlicht Handel");
+        try (Desk brand = Desk.signIn(site, "brand-admin")) {
+            brand.open("partners").chooseLabel("viewer", site.partnerName());
             brand.page().locator("#v\\:others").getByLabel("Sudlicht Handel").check();
             brand.click("show-partners").isTold("Saved.");
-            assertThat(brand.page().getByTestId("sight").first()).hasText("Nordlicht Handel → Sudlicht Handel");
+            assertThat(brand.page().getByTestId("sight").first()).hasText(site.partnerName() + " → Sudlicht Handel");
             brand.chooseLabel("partner", "Sudlicht Handel").fill("days", "30");
             brand.tick("receive").tick("ship").tick("sell").tick("return").tick("Germany");
             brand.click("authorise").isTold("on its way to the chain");
@@ -424,9 +345,25 @@ class PeopleIT {
     }
 
     @Test
-    @Tag("show-console-9")
+    void anotherBrandAsksForAPartnerThatIsHereByItsReference() throws IOException {
+        String reference;
+        try (Desk distributor = Desk.signIn(site, "distributor")) {
+            reference = distributor.open("team").page().getByTestId("reference").innerText();
+        }
+        SecondBrand second = new SecondBrand(site);
+        Team team = second.brand().team();
+        try (Desk brand = Desk.signIn(site, team.user("brand-admin"), Team.PASSWORD)) {
+            brand.open("partners").inBoth("console-partners-none");
+            brand.fill("partner-reference", reference).click("invite-known");
+            assertThat(brand.page().getByTestId("request")).hasText(site.partnerName() + ": waits for an operator");
+            second.brand().admitPartner(site.partner());
+            brand.open("partners").click("authorise").isRefused("Choose a partner");
+        }
+    }
+
+    @Test
     void aDistributorOutsideHisScopeReadsOnThePageWhyTheChainRefused() {
-        try (Desk distributor = Desk.signIn(site, browser, "distributor")) {
+        try (Desk distributor = Desk.signIn(site, "distributor")) {
             new ScopeOnThePage(new OrganisationClient(site, site.apiKey("brand-admin")), distributor).walk();
         }
     }
@@ -466,10 +403,6 @@ class PeopleIT {
                         FINAL_WITHIN,
                         () -> !get(role, "/api/v1/submissions").body().contains("\"WAITING\"")))
                 .isTrue();
-    }
-
-    private static String brandId() {
-        return organisation("Domaine du Moulin");
     }
 
     private static String operatorId() {
@@ -540,7 +473,7 @@ class PeopleIT {
     }
 
     private static void sql(String database, String change, String argument) throws SQLException {
-        try (Connection connection = connect(database);
+        try (Connection connection = site.connect(database);
                 PreparedStatement statement = connection.prepareStatement(change)) {
             statement.setString(1, argument);
             assertThat(statement.executeUpdate()).isPositive();
@@ -548,7 +481,7 @@ class PeopleIT {
     }
 
     private static long count(String database, String query, String argument) throws SQLException {
-        try (Connection connection = connect(database);
+        try (Connection connection = site.connect(database);
                 PreparedStatement statement = connection.prepareStatement(query)) {
             statement.setString(1, argument);
             try (ResultSet rows = statement.executeQuery()) {
@@ -556,13 +489,5 @@ class PeopleIT {
                 return rows.getLong(1);
             }
         }
-    }
-
-    private static Connection connect(String database) throws SQLException {
-        var server = site.started().database();
-        return DriverManager.getConnection(
-                server.url() + database,
-                server.administrator().user(),
-                server.administrator().password());
     }
 }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.zxing.common.BitMatrix;
+import com.jitrace.acceptance.ClientAddresses;
 import com.jitrace.acceptance.Screenshots;
-import com.jitrace.rules.Shown;
+import com.jitrace.acceptance.Site;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -29,12 +30,11 @@ import javax.imageio.ImageIO;
 /** A person's phone with the app: a browser profile of its own, in a network of its own. Texts are named by their keys, so a walk fits both languages. */
 final class Phone implements AutoCloseable {
     /** Whether screens are looked at in each language, theme and width. */
-    static final boolean ALL = Shown.size("screens.all", 1, 0) == 1;
+    static final boolean ALL = TestSize.of("screens.all", 1, 0) == 1;
 
     static final Path FILES = Path.of("target/screenshots/app");
     static final AtomicInteger VIEWS = new AtomicInteger();
 
-    private static final AtomicInteger NETWORKS = new AtomicInteger();
     private static final Set<String> SEEN = new HashSet<>();
     private static final double STEP_MILLIS_MAX = 90_000;
 
@@ -50,12 +50,10 @@ final class Phone implements AutoCloseable {
         // passkeys need a name
         this.origin = site.url().replace("127.0.0.1", "localhost");
         this.language = language;
-        int network = NETWORKS.incrementAndGet();
         page = browser.newContext(new Browser.NewContextOptions()
                         .setViewportSize(390, 760)
                         .setLocale(language)
-                        .setExtraHTTPHeaders(
-                                Map.of("X-Forwarded-For", "10." + network / 256 + "." + network % 256 + ".1")))
+                        .setExtraHTTPHeaders(ClientAddresses.header(ClientAddresses.next())))
                 .newPage();
         page.setDefaultTimeout(STEP_MILLIS_MAX);
         page.onPageError(faults::add);

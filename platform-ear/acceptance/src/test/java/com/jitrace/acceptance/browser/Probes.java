@@ -38,17 +38,17 @@ final class Probes {
             Map.entry("/api/v1/partrecords/imports/{id}/commits", "files of records: see SuppliersIT"),
             Map.entry(
                     "/api/v1/receipts/reports/decisions",
-                    "a report stands in the databases of its sender and its receiver alone: see MovementIT"),
+                    "a report stands in the databases of its sender and its receiver alone: see DeliveriesIT"),
             Map.entry("/api/v1/holds", "names goods without looking at them"),
             Map.entry("/api/v1/readmodel/rebuild", "names nothing"));
 
     static final List<Probe> ALL = List.of(
             get("/api/v1/products/{id}", Kind.PRODUCT),
             get("/api/v1/products/{id}/versions", Kind.PRODUCT),
-            post("/api/v1/products", "{\"gtin\":\"9506000140445\",\"name\":\"x\",\"pictures\":[\"ID\"]}", Kind.PICTURE),
+            post("/api/v1/products", "{\"gtin\":\"OWN-NUMBER\",\"name\":\"x\",\"pictures\":[\"ID\"]}", Kind.PICTURE),
             post(
                     "/api/v1/products",
-                    "{\"gtin\":\"9506000140445\",\"name\":\"x\",\"media\":[{\"sha256\":\"ID\",\"title\":\"x\",\"language\":\"en\"}]}",
+                    "{\"gtin\":\"OWN-NUMBER\",\"name\":\"x\",\"media\":[{\"sha256\":\"ID\",\"title\":\"x\",\"language\":\"en\"}]}",
                     Kind.FILE),
             post("/api/v1/batches", "{\"product\":\"ID\",\"count\":1}", Kind.PRODUCT),
             get("/api/v1/parts/{product}", Kind.PRODUCT),

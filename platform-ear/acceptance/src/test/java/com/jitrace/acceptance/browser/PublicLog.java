@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The whole log as the public interface of the chain shows it: one text for each signed batch, with its header and its entries. */
+/** The log as the public interface of the chain shows it: one text for each signed batch, with its header and its entries. */
 final class PublicLog {
     private static final String JSON = "application/json";
 
@@ -18,7 +21,8 @@ final class PublicLog {
 
     private PublicLog() {}
 
-    static PublicLog read(DemoSite site) {
+    /** From the batch that registered this party on; the leaves before it belong to other test classes. */
+    static PublicLog since(BrandSite site, String party) {
         OrganisationClient nobody = new OrganisationClient(site, "");
         int size = Integer.parseInt(nobody.call("GET", "/chain/checkpoint", JSON, "")
                 .body()
@@ -27,9 +31,7 @@ final class PublicLog {
                 .findFirst()
                 .orElseThrow());
         PublicLog log = new PublicLog();
-        for (int index = 0; index < size; index++) {
-            String text =
-                    nobody.call("GET", "/chain/entries/" + index, JSON, "").body();
+        for (String text : leavesSince(nobody, size, party)) {
             JsonObject leaf = JsonParser.parseString(text).getAsJsonObject();
             log.leaves.add(leaf);
             String type = leaf.get("t").getAsString();
@@ -41,6 +43,23 @@ final class PublicLog {
             }
         }
         return log;
+    }
+
+    private static Deque<String> leavesSince(OrganisationClient nobody, int size, String party) {
+        Deque<String> texts = new ArrayDeque<>();
+        boolean registered = false;
+        for (int index = size - 1; index >= 0; index--) {
+            texts.addFirst(
+                    nobody.call("GET", "/chain/entries/" + index, JSON, "").body());
+            JsonObject leaf = JsonParser.parseString(texts.getFirst()).getAsJsonObject();
+            String type = leaf.get("t").getAsString();
+            registered |= type.equals("party")
+                    && leaf.getAsJsonObject("body").get("party").getAsString().equals(party);
+            if (registered && type.equals("batch")) {
+                return texts;
+            }
+        }
+        throw new AssertionError("the log does not register the party " + party);
     }
 
     int size() {

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
+import com.jitrace.acceptance.Site;
 import com.jitrace.app.organisation.domainvalidation.NameServer;
 import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.process.Deadline;

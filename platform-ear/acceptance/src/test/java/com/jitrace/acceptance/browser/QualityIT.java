@@ -4,32 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A supplier gives a quality notice about parts that it made for two manufacturers. Each manufacturer is told only of its own parts, and holds,
  * recalls and closes.
  */
-@Tag("show-parts-1")
-@Tag("show-parts-5")
 class QualityIT {
-    private static final String GTIN = "9506000140469";
-    private static final String OTHER_GTIN = "6921234500026";
     private static final String NUMBER = "B-7";
     private static final String OTHER_NUMBER = "B-8";
     private static final String JSON = "application/json";
@@ -39,9 +31,9 @@ class QualityIT {
     private static final int NOT_FOUND = 404;
     private static final int FORBIDDEN = 403;
     private static final Duration TOLD_WITHIN = Duration.ofSeconds(60);
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
 
     /**
      * A part with the number B-7 that the supplier made for a manufacturer.
@@ -51,26 +43,14 @@ class QualityIT {
     private record Part(
             OrganisationClient manufacturer, String product, String name, String code, String ref, String other) {}
 
-    @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
-
     @Test
     void aNoticeReachesWhoHasThePartsAndNobodyElse() throws Exception {
         OrganisationClient maker = new OrganisationClient(site, site.apiKey("brand-admin"));
         OrganisationClient supplier = new OrganisationClient(site, site.apiKey("supplier"));
-        OrganisationClient other = Makers.second(site, browser);
-        Part first = made(maker, supplier, GTIN, "Flange 20");
-        Part second = made(other, supplier, OTHER_GTIN, "Quokka flange");
+        SecondBrand secondBrand = Makers.second(site);
+        OrganisationClient other = secondBrand.client();
+        Part first = made(maker, supplier, site.gtin(4), "Flange 20");
+        Part second = made(other, supplier, secondBrand.brand().gtin(1), "Quokka flange");
         ship(supplier, first);
 
         Makers.json(supplier.call("POST", NOTICES, JSON, Makers.notice("ZZZZZ/0-9")), NOT_FOUND);
@@ -93,7 +73,7 @@ class QualityIT {
         assertThat(items(other, later)).containsExactly(second.ref() + "/0");
         assertThat(one(other, later).toString()).doesNotContain(first.ref());
         assertThat(later.get("id")).as("nothing to compare them by").isNotEqualTo(told.get("id"));
-        System.out.println("parts-5: one notice of two manufacturers' parts: each was told of its own");
+        System.out.println("suppliers: one notice of two manufacturers' parts: each was told of its own");
 
         toldAgainAfterACrashItIsThereOnce(maker, supplier);
         String id = told.get("id").getAsString();
@@ -106,7 +86,7 @@ class QualityIT {
     /** Makes two parts; the first has the number B-7. */
     private static Part made(OrganisationClient manufacturer, OrganisationClient supplier, String gtin, String name) {
         String product = Makers.partNumber(manufacturer, gtin, name);
-        String party = Makers.row(manufacturer.get("/api/v1/partners"), "name", "Nordlicht Handel")
+        String party = Makers.row(manufacturer.get("/api/v1/partners"), "name", site.partnerName())
                 .get("party")
                 .getAsString();
         Makers.authorise(manufacturer, party, product, ACTS);
@@ -180,23 +160,10 @@ class QualityIT {
     }
 
     private static void forgetThatItWasTold() throws SQLException {
-        var server = site.started().database();
-        try (Connection connection = DriverManager.getConnection(
-                        server.url(),
-                        server.administrator().user(),
-                        server.administrator().password());
+        try (Connection connection = site.connect(site.partner().database());
                 Statement statement = connection.createStatement()) {
-            List<String> databases = new ArrayList<>();
-            var tables = statement.executeQuery(
-                    "SELECT table_schema FROM information_schema.tables WHERE table_name = 'quality_notice_telling'");
-            while (tables.next()) {
-                databases.add(tables.getString(1));
-            }
-            int forgotten = 0;
-            for (String database : databases) {
-                forgotten += statement.executeUpdate("UPDATE " + database + ".quality_notice_telling SET told_at = 0");
-            }
-            assertThat(forgotten).isEqualTo(2);
+            assertThat(statement.executeUpdate("UPDATE quality_notice_telling SET told_at = 0"))
+                    .isEqualTo(2);
         }
     }
 
@@ -215,11 +182,11 @@ class QualityIT {
         String scan = maker.post("/api/v1/gates/" + gate + "/scans", "{\"code\":\"" + part.code() + "\"}")
                 .toString();
         assertThat(scan).contains("QUARANTINE").contains("ON_HOLD");
-        System.out.println("parts-2: a part of which its supplier gave notice is put aside at the gate");
+        System.out.println("gate: a part of which its supplier gave notice is put aside at the gate");
     }
 
     private static void onThePages(String id) {
-        try (Desk desk = Desk.signIn(site, browser, "supplier")) {
+        try (Desk desk = Desk.signIn(site, "supplier")) {
             desk.open("quality").inBoth("console-quality-supplier");
             desk.click("quality-notice").inBoth("console-quality-given");
             desk.open("quality")
@@ -244,7 +211,7 @@ class QualityIT {
                     .as("who clicks twice gives one notice")
                     .hasSize(before + 1);
         }
-        try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
             desk.open("quality").inBoth("console-quality");
             desk.page().navigate(site.url() + "/console/qualitynotice.xhtml?id=" + id);
             desk.inBoth("console-quality-notice");
@@ -278,14 +245,14 @@ class QualityIT {
         assertThat(steps.asList().stream()
                         .map(step -> step.getAsJsonObject().get("state").getAsString()))
                 .containsExactly("HELD", "RECALL_ASKED", "RECALL_ASKED", "CLOSED");
-        System.out.println("parts-1: notice, hold, recall asked, declined, asked again, approved, closed: "
-                + steps.size() + " steps");
+        System.out.println("parts: notice, hold, recall asked, declined, asked again, approved, closed: " + steps.size()
+                + " steps");
     }
 
     /** From the supplier's quality notice to the page that a buyer of the product sees. */
     private static void aPartThatIsBuiltInRecallsTheProduct(
             OrganisationClient maker, OrganisationClient supplier, Part part) throws IOException {
-        String product = Makers.partNumber(maker, "9506000140476", "Pump 3");
+        String product = Makers.partNumber(maker, site.gtin(5), "Pump 3");
         List<String[]> pumps = Makers.released(site, maker, product, 2);
         maker.post(
                 "/api/v1/assemblies/bills/" + product,
@@ -310,13 +277,13 @@ class QualityIT {
         OrganisationClient second = new OrganisationClient(site, site.apiKey("brand-admin-2"));
         asked.forEach(one -> decide(second, one.getAsString(), true));
         maker.settle();
-        try (Visitor visitor = new Visitor(site, browser)) {
+        try (Visitor visitor = new Visitor(site, site.browser())) {
             visitor.sees(page(pumps.get(0)), "RECALLED", "The flange can crack. Bring the pump back", "产品召回");
             assertThat(visitor.read(page(pumps.get(1)), "en"))
                     .as("the pump without such a flange")
                     .doesNotContain("The flange can crack");
         }
-        System.out.println("parts-1: a supplier's notice of a part that is built in, recalled in " + asked.size()
+        System.out.println("parts: a supplier's notice of a part that is built in, recalled in " + asked.size()
                 + " decisions: the pump's page says so, the other pump's does not");
     }
 

@@ -5,64 +5,65 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Team;
 import com.jitrace.acceptance.browser.OrganisationClient.Kind;
 import com.jitrace.launcher.process.Deadline;
-import com.jitrace.rules.Shown;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.Geolocation;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The page behind a printed code, as a consumer sees it: each verdict is brought about by its real cause. */
 class ReaderPageIT {
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(30);
-    private static final long LICENCE_MILLIS = 75_000;
-    private static final Duration LICENCE_ENDS_WITHIN = Duration.ofMillis(LICENCE_MILLIS + 30_000);
-    /** The limit is wide because other processes share the machine; the measured value is printed. */
-    private static final int LARGEST_PAINT_MILLIS_MAX = Shown.size("paint.millis", 3_600, 15_000);
 
     private static final String LATITUDE = "53.5510917";
     private static final String LONGITUDE = "9.9936826";
 
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
+
     private static OrganisationClient brand;
     private static OrganisationClient second;
     private static String retired;
+    private static String retiredBrand;
 
     @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.open("r");
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
+    static void start() throws IOException, SQLException {
         brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         second = new OrganisationClient(site, site.apiKey("brand-admin-2"));
-        OrganisationClient leaver = new SecondBrand(site, browser, LICENCE_MILLIS).withCodes();
-        retired = site.url() + "/c/" + leaver.id(Kind.CODE);
+        SecondBrand leaver = new SecondBrand(site);
+        retired = site.url() + "/c/" + leaver.withCodes().id(Kind.CODE);
+        retiredBrand = leaver.brand().team().name();
+        endLicences(leaver.brand().team());
     }
 
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
+    /** A licence that really ends during the test would end too early on a busy machine. */
+    private static void endLicences(Team brand) throws SQLException {
+        try (Connection connection = site.connect(brand.database());
+                Statement statement = connection.createStatement()) {
+            assertThat(statement.executeUpdate("UPDATE rm_licence SET until_time = 1"))
+                    .isPositive();
+        }
     }
 
     @Test
-    @Tag("show-page-1")
     void everyStateReadsWellInBothLanguagesOnAnyScreenByDayAndByNight() throws Exception {
         Map<String, String> states = new LinkedHashMap<>();
         for (String state : List.of(
@@ -79,9 +80,7 @@ class ReaderPageIT {
             states.put(state, site.item(state));
         }
         states.put("RETIRED", retired);
-        assertThat(Deadline.await(LICENCE_ENDS_WITHIN, () -> "RETIRED".equals(state(retired))))
-                .isTrue();
-        try (Onlookers onlookers = new Onlookers(site, browser)) {
+        try (Onlookers onlookers = new Onlookers(site, site.browser())) {
             for (var each : states.entrySet()) {
                 onlookers.see(each.getKey(), each.getValue());
             }
@@ -96,12 +95,11 @@ class ReaderPageIT {
             onlookers.look("compare-same", open + "?compare=same");
             onlookers.look("place-locate", open + "?locate=1");
             onlookers.look("map", site.item("SOLD") + "?map=1");
-            System.out.println("page-1: " + onlookers.summary());
+            System.out.println("consumer page: " + onlookers.summary());
         }
     }
 
     @Test
-    @Tag("show-page-2")
     void oneItemGoesThroughItsLifeAndEveryOtherStateHasItsRealCause() throws Exception {
         String batch = ordered(60);
         List<String[]> codes = SecondBrand.codes(brand, second, batch);
@@ -113,7 +111,7 @@ class ReaderPageIT {
                 .getAsJsonObject()
                 .get("party")
                 .getAsString();
-        try (Visitor visitor = new Visitor(site, browser)) {
+        try (Visitor visitor = new Visitor(site, site.browser())) {
             visitor.sees(item, "NOT_RELEASED", "Not released for sale. The code exists,", "尚未放行销售。");
             brand.post("/api/v1/releases", range(batch, 49) + ",\"region\":\"FR-GES\",\"lot\":\"L-2026-7\"}");
             visitor.sees(item, "OPEN", "One check is still open. Add your city to check the place.", "尚有一项未核对");
@@ -132,7 +130,7 @@ class ReaderPageIT {
             recall(batch);
             visitor.sees(
                     item, "RECALLED", "Code batch " + batch + ": The cork may leak. Bring it back.", "产品召回：请停止使用。");
-            System.out.println("page-2: NOT_RELEASED, OPEN, MATCH, MISMATCH, SOLD, RECALLED on one item");
+            System.out.println("consumer page: NOT_RELEASED, OPEN, MATCH, MISMATCH, SOLD, RECALLED on one item");
 
             brand.post("/api/v1/batches/" + batch + "/cancellations", "{\"first\":55,\"last\":59}");
             brand.settle();
@@ -147,16 +145,14 @@ class ReaderPageIT {
         brand.post("/api/v1/batches/" + batch + "/cancellations", "{\"first\":35,\"last\":39}");
         brand.post("/api/v1/releases", range(batch, 29) + ",\"region\":\"DE-HH\"}");
         brand.settle();
-        visitor.sees(link(codes.get(36)), "CANCELLED", "Domaine du Moulin cancelled this code.", "已作废此码。");
+        visitor.sees(link(codes.get(36)), "CANCELLED", site.brandName() + " cancelled this code.", "已作废此码。");
         repeated(visitor, link(codes.get(20)));
         visitor.sees(site.item("UNKNOWN"), "UNKNOWN", "no brand registered it here.", "没有品牌在此登记过");
         String code = codes.get(3)[2];
         char wrong = code.charAt(19) == '0' ? '1' : '0';
         String mistyped = link(codes.get(3)).replace(code, code.substring(0, 19) + wrong);
         visitor.sees(mistyped, "MISTYPED", "This code looks mistyped.", "编码可能输入有误");
-        assertThat(Deadline.await(LICENCE_ENDS_WITHIN, () -> "RETIRED".equals(state(retired))))
-                .isTrue();
-        visitor.sees(retired, "RETIRED", "Quokka Canary no longer uses this service.", "Quokka Canary已不再使用本服务");
+        visitor.sees(retired, "RETIRED", retiredBrand + " no longer uses this service.", retiredBrand + "已不再使用本服务");
         ReadModels.outOfReach(
                 site.started(),
                 () -> visitor.sees(
@@ -165,7 +161,8 @@ class ReaderPageIT {
                         "We cannot check right now. This says nothing",
                         "这不代表商品有问题"));
         visitor.sees(link(codes.get(3)), "OPEN", "One check is still open.", "尚有一项未核对");
-        System.out.println("page-2: CANCELLED, REPEATED, UNKNOWN, MISTYPED, RETIRED, UNAVAILABLE by their causes");
+        System.out.println(
+                "consumer page: CANCELLED, REPEATED, UNKNOWN, MISTYPED, RETIRED, UNAVAILABLE by their causes");
     }
 
     /** Loading the page does not count as a check; checks by many consumers in several regions give a warning. */
@@ -192,32 +189,31 @@ class ReaderPageIT {
     }
 
     @Test
-    @Tag("show-page-4")
-    void onASlowTelephoneTheLargestThingIsThereSoon() throws IOException {
+    void theBrowserIsToldOfThePictureBeforeItReadsThePage() throws IOException {
         assertThat(site.send(HttpRequest.newBuilder(URI.create(site.item("MATCH")))
                                 .header("Accept", "text/html"))
                         .headers()
                         .allValues("Link"))
-                .as("the browser is told of the picture before it reads the page")
                 .anyMatch(link -> link.matches("</media/.*-640\\.jpg>; rel=\"preload\"; as=\"image\""));
-        SlowPhone phone = new SlowPhone(browser);
+    }
+
+    @Test
+    @Tag("benchmark")
+    void onASlowTelephoneTheLargestThingIsThereSoon() {
         for (String state : List.of("MATCH", "OPEN", "SOLD", "RECALLED", "UNKNOWN")) {
-            SlowPhone.Paints paints = phone.visit(site.item(state));
-            System.out.println("page-4: " + state + ": largest paint (" + paints.element() + ") after "
-                    + paints.median() + " ms, slowest of " + paints.millis().size() + " visits " + paints.slowest()
-                    + " ms; slow 4G, processor 4 times slower; target 1800");
-            assertThat(paints.median()).as(state).isLessThanOrEqualTo(LARGEST_PAINT_MILLIS_MAX);
+            new SlowPhone(site).paintsInTime(state, site.item(state));
         }
     }
 
     @Test
-    @Tag("show-page-7")
     void nothingOfTheReadersPlaceButTheRegionLeavesTheBrowser() throws IOException {
         List<String> sent = new ArrayList<>();
-        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-                .setGeolocation(new Geolocation(Double.parseDouble(LATITUDE), Double.parseDouble(LONGITUDE)))
-                .setPermissions(List.of("geolocation"))
-                .setLocale("en"))) {
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                new Browser.NewContextOptions()
+                        .setGeolocation(new Geolocation(Double.parseDouble(LATITUDE), Double.parseDouble(LONGITUDE)))
+                        .setPermissions(List.of("geolocation"))
+                        .setLocale("en"))) {
             context.onRequest(request -> sent.add(
                     request.method() + " " + request.url() + " " + request.allHeaders() + " " + request.postData()));
             Page page = context.newPage();
@@ -247,7 +243,7 @@ class ReaderPageIT {
         assertThat(files.found("Reims")).as("the search finds what is there").isPositive();
         assertThat(files.found(LATITUDE.substring(0, 7)) + files.found(LONGITUDE.substring(0, 6)))
                 .isZero();
-        System.out.println("page-7: no coordinate in " + sent.size() + " requests nor in " + files.files()
+        System.out.println("consumer page: no coordinate in " + sent.size() + " requests nor in " + files.files()
                 + " files (databases, chain, logs) of " + files.bytes() + " bytes");
     }
 

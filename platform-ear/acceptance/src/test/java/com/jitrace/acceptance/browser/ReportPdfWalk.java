@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.impl.driver.Driver;
@@ -27,7 +28,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 final class ReportPdfWalk {
     private static final long CHECKED_WITHIN_SECONDS = 30;
 
-    private final DemoSite site;
+    private final BrandSite site;
     private final Page reader;
     private final String reference;
     private final Path folder = Path.of("target", "evidence");
@@ -35,7 +36,7 @@ final class ReportPdfWalk {
     private final String advice;
 
     /** @param reader on the status page of a report about the demo's sold item, made in Hamburg */
-    ReportPdfWalk(DemoSite site, Page reader, String reference) {
+    ReportPdfWalk(BrandSite site, Page reader, String reference) {
         this.site = site;
         this.reader = reader;
         this.reference = reference;

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.BrandSite;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -17,19 +18,21 @@ import javax.imageio.ImageIO;
 final class ReportWalk {
     private static final int WIDTH_PIXELS = 320;
 
-    private final DemoSite site;
+    private final BrandSite site;
     private final Browser browser;
 
-    ReportWalk(DemoSite site, Browser browser) {
+    ReportWalk(BrandSite site, Browser browser) {
         this.site = site;
         this.browser = browser;
     }
 
     void walk() throws IOException {
-        try (BrowserContext plain = browser.newContext(new Browser.NewContextOptions()
-                        .setViewportSize(WIDTH_PIXELS, 640)
-                        .setJavaScriptEnabled(false)
-                        .setLocale("en"));
+        try (BrowserContext plain = site.newContext(
+                        browser,
+                        new Browser.NewContextOptions()
+                                .setViewportSize(WIDTH_PIXELS, 640)
+                                .setJavaScriptEnabled(false)
+                                .setLocale("en"));
                 Desk brand = Desk.signIn(site, browser, "brand-user")) {
             Page reader = plain.newPage();
             String reference = report(reader);
@@ -109,9 +112,11 @@ final class ReportWalk {
 
     /** The accessibility check needs script, so it opens the same address in a browser that runs scripts. */
     private void shown(Page page, String name) {
-        try (BrowserContext scripted = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(WIDTH_PIXELS, 640)
-                .setLocale("en"))) {
+        try (BrowserContext scripted = site.newContext(
+                browser,
+                new Browser.NewContextOptions()
+                        .setViewportSize(WIDTH_PIXELS, 640)
+                        .setLocale("en"))) {
             Page same = scripted.newPage();
             same.navigate(page.url());
             int wide = ((Number) same.evaluate("() => document.documentElement.scrollWidth")).intValue();

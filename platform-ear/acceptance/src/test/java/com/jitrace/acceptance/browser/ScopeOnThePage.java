@@ -49,7 +49,7 @@ final class ScopeOnThePage {
                 .fill("goods-region", region)
                 .click(act);
         distributor.isRefused(words).shown("console-scope-" + what);
-        System.out.println("console-9: on the page, " + what + ": "
+        System.out.println("scope: on the page, " + what + ": "
                 + distributor.page().getByTestId("errors").innerText().replace("\n", " "));
     }
 

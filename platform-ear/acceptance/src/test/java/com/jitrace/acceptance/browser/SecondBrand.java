@@ -2,35 +2,33 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.microsoft.playwright.Browser;
+import com.jitrace.acceptance.AdmittedBrand;
+import com.jitrace.acceptance.BrandSite;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 
-/** Brings a second brand in by the normal procedure and gives it at least one thing of every kind. */
+/** Brings a second brand in and gives it at least one thing of every kind. Its names and texts have the word "Quokka". */
 final class SecondBrand {
-    private static final String PASSWORD = "seven plain words that nobody else uses";
-    private static final String GTIN = "6921234500019";
+    private final BrandSite site;
+    private final AdmittedBrand brand;
 
-    private final DemoSite site;
-    private final Browser browser;
-    private final long licenceMillis;
-
-    SecondBrand(DemoSite site, Browser browser) {
-        this(site, browser, 86_400_000L * 300);
-    }
-
-    /** @param licenceMillis how long from now on the brand's only licence is valid */
-    SecondBrand(DemoSite site, Browser browser, long licenceMillis) {
+    SecondBrand(BrandSite site) throws IOException {
         this.site = site;
-        this.browser = browser;
-        this.licenceMillis = licenceMillis;
+        this.brand = AdmittedBrand.admit(site, "Quokka Canary");
     }
 
-    /** The brand, with the API key of its first administrator. */
-    OrganisationClient bringIn() throws IOException {
+    AdmittedBrand brand() {
+        return brand;
+    }
+
+    /** A client with the API key of its first administrator. */
+    OrganisationClient client() {
+        return new OrganisationClient(site, brand.team().apiKey("brand-admin"));
+    }
+
+    /** Gives the brand one thing of every kind. */
+    OrganisationClient withEverything() {
         OrganisationClient house = withCodes();
         String batch = house.id(OrganisationClient.Kind.BATCH);
         house.post("/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":10,\"last\":14}");
@@ -42,16 +40,11 @@ final class SecondBrand {
         return house;
     }
 
-    /** The same brand with the codes of one product and nothing else. */
-    OrganisationClient withCodes() throws IOException {
-        OrganisationClient house = new OrganisationClient(site, join(admitted(), "canary@quokka"));
-        String second = house.post(
-                        "/api/v1/people/invitations",
-                        "{\"login\":\"second@quokka\",\"name\":\"Quokka second\",\"roles\":[\"BRAND_ADMIN\"]}")
-                .get("token")
-                .getAsString();
-        OrganisationClient other = new OrganisationClient(site, join(second, "second@quokka"));
-        house.post("/api/v1/products", "text/csv", "gtin,name\n" + GTIN + ",Quokka canary\n");
+    /** Gives the brand the codes of one product and nothing else. */
+    OrganisationClient withCodes() {
+        OrganisationClient house = client();
+        OrganisationClient other = new OrganisationClient(site, brand.team().apiKey("brand-admin-2"));
+        house.post("/api/v1/products", "text/csv", "gtin,name\n" + brand.gtin(1) + ",Quokka canary\n");
         house.settle();
         house.first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id");
         JsonObject ordered = house.post(
@@ -62,52 +55,6 @@ final class SecondBrand {
                 OrganisationClient.Kind.CODE,
                 codes(house, other, house.id(OrganisationClient.Kind.BATCH)).get(0)[2]);
         return house;
-    }
-
-    /** The invitation token of a brand that two operators admitted. */
-    private String admitted() throws IOException {
-        OrganisationClient operator = new OrganisationClient(site, site.apiKey("operator"));
-        JsonObject applied = new OrganisationClient(site, "")
-                .post(
-                        "/api/v1/applications",
-                        "{\"legalName\":\"Quokka canary Ltd\",\"displayName\":\"Quokka Canary\",\"domain\":\"quokka.example\","
-                                + "\"prefixes\":\"69212345\",\"contact\":\"Q\",\"login\":\"canary@quokka\",\"codes\":1000}");
-        Files.writeString(
-                site.started().home().resolve("domain-proofs.csv"),
-                "quokka.example," + applied.get("token").getAsString() + "\n");
-        String id = "";
-        for (JsonElement row : operator.get("/api/v1/applications").getAsJsonArray()) {
-            if (row.getAsJsonObject().get("domain").getAsString().equals("quokka.example")) {
-                id = row.getAsJsonObject().get("id").getAsString();
-            }
-        }
-        operator.post("/api/v1/applications/" + id + "/checks", "{}");
-        long until = System.currentTimeMillis() + licenceMillis;
-        String proposal = operator.post(
-                        "/api/v1/applications/" + id + "/proposals",
-                        "{\"codes\":1000,\"until\":" + until + ",\"licenceSeen\":true}")
-                .get("proposal")
-                .getAsString();
-        JsonObject signed = new OrganisationClient(site, site.apiKey("operator-2"))
-                .post("/api/v1/proposals/" + proposal + "/approvals", "{}");
-        operator.settle();
-        return signed.get("invitation").getAsString();
-    }
-
-    /** Accepts an invitation, signs in and makes an API key with all rights. */
-    String join(String token, String login) {
-        new OrganisationClient(site, "")
-                .post(
-                        "/api/v1/invitations/acceptances",
-                        "{\"token\":\"" + token + "\",\"password\":\"" + PASSWORD + "\"}");
-        try (Desk desk = Desk.signIn(site, browser, login, PASSWORD)) {
-            Object key = desk.page()
-                    .evaluate(
-                            "async () => (await (await fetch('/api/v1/people/keys', {method: 'POST', headers: {'X-JiTrace': '1',"
-                                    + " 'Content-Type': 'application/json'}, body: JSON.stringify({label: 'sweep', scopes:"
-                                    + " ['ALL'], days: 1})})).json()).key");
-            return String.valueOf(key);
-        }
     }
 
     /**

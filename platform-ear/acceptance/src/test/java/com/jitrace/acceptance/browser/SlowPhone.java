@@ -3,11 +3,13 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.jitrace.rules.Shown;
+import com.jitrace.acceptance.SharedSite;
+import com.jitrace.acceptance.TimeLimit;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -20,53 +22,43 @@ final class SlowPhone {
     private static final double DOWN_BYTES_A_SECOND = 1.6e6 * 0.9 / 8;
     private static final double UP_BYTES_A_SECOND = 750e3 * 0.9 / 8;
     private static final int PROCESSOR_SLOWER = 4;
-    private static final int VISITS = Shown.size("phone.visits", 5, 3);
+    private static final int VISITS = 5;
+    /** Twice the target. */
+    private static final int PAINT_MILLIS_MAX = 3_600;
+
     private static final String LARGEST_PAINT =
             "() => new Promise(done => { let last; new PerformanceObserver(list => last = list.getEntries().at(-1))"
                     + ".observe({type: 'largest-contentful-paint', buffered: true});"
                     + " setTimeout(() => done(Math.round(last.startTime) + ' ' + last.element.tagName), 1500); })";
 
-    private final Browser browser;
+    private final SharedSite site;
 
-    SlowPhone(Browser browser) {
-        this.browser = browser;
+    SlowPhone(SharedSite site) {
+        this.site = site;
     }
 
-    /**
-     * Largest Contentful Paint: the time until the largest element of the first screen was shown.
-     *
-     * @param millis of each visit, ascending
-     * @param element tag name of the largest element in the last visit
-     */
-    record Paints(List<Integer> millis, String element) {
-        int median() {
-            return millis.get(millis.size() / 2);
-        }
-
-        int slowest() {
-            return millis.get(millis.size() - 1);
-        }
-    }
-
-    /** Opens the page several times, each time with an empty cache. */
-    Paints visit(String address) {
-        List<String> seen =
-                IntStream.range(0, VISITS).mapToObj(visit -> once(address)).toList();
-        return new Paints(
-                seen.stream()
-                        .map(one -> Integer.parseInt(one.split(" ")[0]))
-                        .sorted()
-                        .toList(),
-                seen.get(seen.size() - 1).split(" ")[1]);
+    /** Opens the page several times with an empty cache, and checks the median of its Largest Contentful Paint. */
+    void paintsInTime(String what, String address) {
+        List<String[]> seen = IntStream.range(0, VISITS)
+                .mapToObj(visit -> once(address).split(" "))
+                .sorted(Comparator.comparingInt(paint -> Integer.parseInt(paint[0])))
+                .toList();
+        String[] median = seen.get(VISITS / 2);
+        TimeLimit.check(
+                "slow phone: " + what + ": slowest " + seen.getLast()[0] + " ms; median paint of " + median[1],
+                Integer.parseInt(median[0]),
+                PAINT_MILLIS_MAX);
     }
 
     private String once(String address) {
-        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(360, 740)
-                .setDeviceScaleFactor(2)
-                .setIsMobile(true)
-                .setHasTouch(true)
-                .setLocale("en"))) {
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                new Browser.NewContextOptions()
+                        .setViewportSize(360, 740)
+                        .setDeviceScaleFactor(2)
+                        .setIsMobile(true)
+                        .setHasTouch(true)
+                        .setLocale("en"))) {
             Page page = context.newPage();
             slowDown(page);
             page.navigate(address);

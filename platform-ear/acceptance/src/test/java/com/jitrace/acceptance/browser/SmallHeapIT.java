@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.jitrace.rules.Shown;
-import com.microsoft.playwright.Playwright;
+import com.jitrace.acceptance.DemoSite;
+import com.jitrace.acceptance.TimeLimit;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server with half the usual heap gets everything that takes much memory at once: it answers or says that it is busy, and codes are still checked. */
-@Tag("show-small-heap")
+@Tag("benchmark")
+@Tag("deep-installation")
 class SmallHeapIT {
     private static final Map<String, String> SETTINGS = Map.of("JITRACE_HEAP_MB", "384");
 
@@ -51,10 +52,7 @@ class SmallHeapIT {
     private static final int DOSSIERS = 5;
     private static final int VIDEO_BYTES = 50_000_000;
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(120);
-    private static final long VERDICT_MILLIS_TARGET = 1_000;
-
-    /** The limit is wide because other processes share the machine; the measured value is printed. */
-    private static final long VERDICT_MILLIS_MAX = Shown.size("verdict.millis", 1_000, 15_000);
+    private static final long VERDICT_MILLIS_MAX = 1_000;
 
     /** As PrimeFaces makes it for a page; without one the page that says "busy" is not drawn. */
     private static final String NONCE =
@@ -71,7 +69,8 @@ class SmallHeapIT {
             String key = site.apiKey("brand-admin");
             showVideo(new OrganisationClient(site, key), item);
             List<Callable<Integer>> work = work(site, key, item);
-            String ofAnother = itemOfAnotherBrand(site);
+            String ofAnother =
+                    site.url() + "/c/" + new SecondBrand(site).withCodes().id(OrganisationClient.Kind.CODE);
             // the first answer of a server compiles the page
             assertThat(get(ofAnother, "")).isEqualTo(200);
             AtomicBoolean over = new AtomicBoolean();
@@ -86,20 +85,11 @@ class SmallHeapIT {
             List<Long> millis = verdicts.get().stream().sorted().toList();
             System.out.println("small-heap: 384 MB of heap, " + work.size() + " heavy requests at once: " + statuses
                     + "; " + millis.size() + " verdicts beside them, median " + millis.get(millis.size() / 2)
-                    + " ms, slowest " + millis.getLast() + " ms (target " + VERDICT_MILLIS_TARGET + ")");
+                    + " ms");
             assertThat(statuses.keySet()).as("answers").allMatch(status -> status < 500 || status == 503);
             moreFilesThanTheHeapHolds(site, key, clients);
             assertThat(site.started().server().process().alive()).isTrue();
-            assertThat(millis.getLast()).isLessThan(VERDICT_MILLIS_MAX);
-        }
-    }
-
-    private static String itemOfAnotherBrand(DemoSite site) throws IOException {
-        try (Playwright playwright = Playwright.create()) {
-            return site.url() + "/c/"
-                    + new SecondBrand(site, ChromiumFinder.launch(playwright))
-                            .withCodes()
-                            .id(OrganisationClient.Kind.CODE);
+            TimeLimit.check("small-heap: the slowest verdict", millis.getLast(), VERDICT_MILLIS_MAX);
         }
     }
 

@@ -3,8 +3,9 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Team;
 import com.jitrace.launcher.process.Deadline;
-import com.microsoft.playwright.Browser;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -15,32 +16,25 @@ import java.util.List;
  */
 final class SubSupplier {
     private static final String JSON = "application/json";
-    private static final String GTIN = "9506000140469";
-    private static final String NAME = "Unterwerk Teile";
     private static final Duration WITHIN = Duration.ofSeconds(60);
     private static final int UNPROCESSABLE = 422;
 
-    private final DemoSite site;
-    private final Browser browser;
+    private final FreshBrand site;
     private final OrganisationClient maker;
     private final OrganisationClient supplier;
 
-    SubSupplier(DemoSite site, Browser browser) {
+    SubSupplier(FreshBrand site) {
         this.site = site;
-        this.browser = browser;
         this.maker = new OrganisationClient(site, site.apiKey("brand-admin"));
         this.supplier = new OrganisationClient(site, site.apiKey("supplier"));
     }
 
     void walk() {
-        String product = Makers.partNumber(maker, GTIN, "Bearing 6");
-        String party = Makers.row(maker.get("/api/v1/partners"), "name", "Nordlicht Handel")
-                .get("party")
-                .getAsString();
-        OrganisationClient below = bringIn();
-        String belowParty = Makers.row(maker.get("/api/v1/partners"), "name", NAME)
-                .get("party")
-                .getAsString();
+        String product = Makers.partNumber(maker, site.gtin(5), "Bearing 6");
+        String party = site.brand().party(site.partner());
+        Team subSupplier = site.brand().bringPartner("Unterwerk Teile");
+        OrganisationClient below = new OrganisationClient(site, subSupplier.apiKey("supplier"));
+        String belowParty = site.brand().party(subSupplier);
         maker.post("/api/v1/partners/" + party + "/addressees", "{\"parties\":[\"" + belowParty + "\"]}");
         Makers.authorise(maker, party, product, "[\"commission\",\"ship\",\"authorise\"]");
         String given = authorisation(supplier, product);
@@ -50,6 +44,7 @@ final class SubSupplier {
         assertThat(beyond.body()).contains("part.beyond");
         supplier.post("/api/v1/delegations", delegation(given, belowParty, product, "ship"));
         supplier.settle();
+        subSupplier.catchUpWith(site.partner());
         assertThat(supplier.get("/api/v1/submissions").toString()).doesNotContain("REFUSED");
         assertThat(Deadline.await(
                         WITHIN,
@@ -120,35 +115,5 @@ final class SubSupplier {
         return "{\"authorisation\":\"" + parent + "\",\"to\":\"" + to + "\",\"acts\":[\"commission\",\"" + act
                 + "\"],\"products\":[\"" + product + "\"],\"regions\":[\"FR\"],\"from\":" + now + ",\"until\":"
                 + (now + 86_400_000L) + "}";
-    }
-
-    /** Brings in the sub-supplier as a further partner of the manufacturer; returns a client with the key of one of its users. */
-    private OrganisationClient bringIn() {
-        String token = maker.post(
-                        "/api/v1/partners/invitations", "{\"name\":\"" + NAME + "\",\"login\":\"una@unterwerk\"}")
-                .get("token")
-                .getAsString();
-        OrganisationClient operator = new OrganisationClient(site, site.apiKey("operator"));
-        String brand = Makers.row(operator.get("/api/v1/organisations"), "name", "Domaine du Moulin")
-                .get("id")
-                .getAsString();
-        String partner = Makers.row(operator.get("/api/v1/organisations"), "name", NAME)
-                .get("id")
-                .getAsString();
-        String proposal = operator.post(
-                        "/api/v1/organisations/" + brand + "/partners", "{\"partner\":\"" + partner + "\"}")
-                .get("proposal")
-                .getAsString();
-        new OrganisationClient(site, site.apiKey("operator-2"))
-                .post("/api/v1/proposals/" + proposal + "/approvals", "{}");
-        operator.settle();
-        SecondBrand people = new SecondBrand(site, browser);
-        OrganisationClient first = new OrganisationClient(site, people.join(token, "una@unterwerk"));
-        String second = first.post(
-                        "/api/v1/people/invitations",
-                        "{\"login\":\"ulf@unterwerk\",\"name\":\"Ulf\",\"roles\":[\"SUPPLIER\"]}")
-                .get("token")
-                .getAsString();
-        return new OrganisationClient(site, people.join(second, "ulf@unterwerk"));
     }
 }

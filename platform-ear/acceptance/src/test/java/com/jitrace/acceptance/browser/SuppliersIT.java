@@ -3,67 +3,48 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
-import java.io.IOException;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.rules.TestSize;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A supplier draws codes, registers parts one by one and by the thousand, and ships them. The manufacturer can read all of it, another manufacturer
  * nothing.
  */
-@Tag("show-parts-5")
 class SuppliersIT {
     private static final int BY_HAND = 3;
-    private static final int BY_FILE = 2_000;
+    private static final int BY_FILE = TestSize.of("suppliers.parts", 2_000, 600);
     private static final int BY_WORKBOOK = 2;
     private static final int MADE = BY_HAND + BY_FILE + BY_WORKBOOK;
     private static final int RACED = 60;
     private static final int UNPROCESSABLE = 422;
     private static final int NOT_FOUND = 404;
     private static final Duration FILE_WITHIN = Duration.ofMinutes(5);
-    private static final String GTIN = "9506000140452";
-    private static final String OTHER_GTIN = "6921234500026";
     private static final String JSON = "application/json";
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
 
-    @BeforeAll
-    static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
+    @RegisterExtension
+    static final FreshBrand site = new FreshBrand();
 
     @Test
     void aSuppliersPartsFromTheCodeToTheManufacturer() throws Exception {
         OrganisationClient maker = new OrganisationClient(site, site.apiKey("brand-admin"));
         OrganisationClient supplier = new OrganisationClient(site, site.apiKey("supplier"));
-        String product = Makers.partNumber(maker, GTIN, "Shaft 10");
+        String product = Makers.partNumber(maker, site.gtin(4), "Shaft 10");
         PartPapers papers = new PartPapers(maker, supplier, product);
         papers.draw();
-        String party = Makers.row(maker.get("/api/v1/partners"), "name", "Nordlicht Handel")
-                .get("party")
-                .getAsString();
+        String party = site.brand().party(site.partner());
         JsonObject early = Makers.json(
                 maker.call("POST", "/api/v1/allotments", JSON, Makers.allot(party, product, 10)), UNPROCESSABLE);
         assertThat(early.toString()).contains("part.not-authorised");
@@ -84,17 +65,17 @@ class SuppliersIT {
         papers.notYetAtTheManufacturer(ref);
         ship(maker, supplier, ref);
         theManufacturerReadsWhatTheChainHas(maker, ref);
-        try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
             desk.open("parts").inBoth("console-parts");
         }
-        OrganisationClient other = Makers.second(site, browser);
-        papers.cameWithTheParts(other);
+        SecondBrand other = Makers.second(site);
+        papers.cameWithTheParts(other.client());
         anotherManufacturerSeesNothing(maker, supplier, other, new Ids(party, product, ref, codes.get(0)[2], file));
     }
 
     @Test
     void aSubSupplierWorksWithinWhatItsSupplierWasGiven() {
-        new SubSupplier(site, browser).walk();
+        new SubSupplier(site).walk();
     }
 
     /** The ids that belong to the first manufacturer. */
@@ -141,9 +122,9 @@ class SuppliersIT {
 
     /** By hand on the page; a value out of tolerance is refused first. */
     private static void oneByOne(OrganisationClient supplier, List<String[]> codes, PartPapers papers) {
-        try (Desk desk = Desk.signIn(site, browser, "supplier")) {
+        try (Desk desk = Desk.signIn(site, "supplier")) {
             desk.open("supplies").inBoth("console-supplies");
-            desk.open("partrecords").chooseLabel("record-offer", "Shaft 10 · Domaine du Moulin");
+            desk.open("partrecords").chooseLabel("record-offer", "Shaft 10 · " + site.brandName());
             desk.click("record-choose").inBoth("console-partrecords");
             fill(desk, codes.get(0)[2], 0, "10.2").isRefused("out of tolerance: 10.0 -0.05 +0.1 mm");
             papers.certify(desk);
@@ -179,7 +160,7 @@ class SuppliersIT {
     /** Uploads an XLSX workbook on the page. */
     private static void byWorkbook(OrganisationClient supplier, List<String[]> codes) {
         int first = BY_HAND + BY_FILE;
-        try (Desk desk = Desk.signIn(site, browser, "supplier")) {
+        try (Desk desk = Desk.signIn(site, "supplier")) {
             desk.open("partrecords")
                     .upload("file", Workbook.of("shafts.xlsx", Makers.file(codes, first, MADE)))
                     .click("records-check");
@@ -255,7 +236,7 @@ class SuppliersIT {
 
     private static void theManufacturerReadsWhatTheChainHas(OrganisationClient maker, String ref) {
         int read = 0;
-        PublicLog log = PublicLog.read(site);
+        PublicLog log = PublicLog.since(site, site.brand().party(site.partner()));
         for (int index : List.of(0, 1, 2, BY_HAND, BY_HAND + BY_FILE - 1)) {
             JsonObject record = Makers.records(maker, ref, index).get(0).getAsJsonObject();
             assertThat(record.get("serial").getAsString()).isEqualTo("S-" + index);
@@ -279,9 +260,10 @@ class SuppliersIT {
     }
 
     private static void anotherManufacturerSeesNothing(
-            OrganisationClient maker, OrganisationClient supplier, OrganisationClient other, Ids first) {
-        String product = Makers.partNumber(other, OTHER_GTIN, "Quokka shaft");
-        String party = Makers.row(other.get("/api/v1/partners"), "name", "Nordlicht Handel")
+            OrganisationClient maker, OrganisationClient supplier, SecondBrand secondBrand, Ids first) {
+        OrganisationClient other = secondBrand.client();
+        String product = Makers.partNumber(other, secondBrand.brand().gtin(1), "Quokka shaft");
+        String party = Makers.row(other.get("/api/v1/partners"), "name", site.partnerName())
                 .get("party")
                 .getAsString();
         assertThat(party).as("one party for each manufacturer").isNotEqualTo(first.party());
@@ -316,14 +298,14 @@ class SuppliersIT {
                         .isEqualTo(403);
             }
         }
-        System.out.println("parts-5: " + compared
+        System.out.println("suppliers: " + compared
                 + " requests of two manufacturers that share a supplier: nothing of the other's");
         theChainTellsNobodyThatTheyShareASupplier(first, second);
     }
 
     /** On the chain's public interface the supplier appears as two parties that have nothing in common. */
     private static void theChainTellsNobodyThatTheyShareASupplier(Ids first, Ids second) {
-        PublicLog log = PublicLog.read(site);
+        PublicLog log = PublicLog.since(site, site.brand().party(site.partner()));
         Set<String> one = log.marksOf(first.party());
         one.addAll(List.of(first.product(), first.ref()));
         Set<String> other = log.marksOf(second.party());
@@ -333,7 +315,7 @@ class SuppliersIT {
         for (String secret : List.of("[HRC]", "1.4301", "\"S-0\"", "Shaft 10", first.code(), second.code())) {
             assertThat(log.contains(secret)).as(secret).isFalse();
         }
-        System.out.println("parts-5: " + compared + " signed batches of the two among " + log.size()
+        System.out.println("suppliers: " + compared + " signed batches of the two among " + log.size()
                 + " leaves of the public log: none has marks of both (" + one + ", " + other + ")");
     }
 
@@ -379,11 +361,21 @@ class SuppliersIT {
                         .replace(ids.ref(), "REF");
     }
 
+    /** In one pass, because a random code may contain the letters REF. */
     private static String with(String text, Ids ids) {
-        return text.replace("PRODUCT", ids.product())
-                .replace("PARTY", ids.party())
-                .replace("CODE", ids.code())
-                .replace("FILE", ids.file())
-                .replace("REF", ids.ref());
+        Map<String, String> values = Map.of(
+                "PRODUCT",
+                ids.product(),
+                "PARTY",
+                ids.party(),
+                "CODE",
+                ids.code(),
+                "FILE",
+                ids.file(),
+                "REF",
+                ids.ref());
+        return Pattern.compile(String.join("|", values.keySet()))
+                .matcher(text)
+                .replaceAll(name -> values.get(name.group()));
     }
 }

@@ -3,12 +3,11 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.browser.OrganisationClient.Kind;
 import com.jitrace.acceptance.browser.Probes.Probe;
 import com.microsoft.playwright.APIResponse;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -20,16 +19,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Every endpoint × every identity × ids: its own, those of another organisation, random and malformed ones. The answer for another organisation's id
  * must equal the answer for a random one.
  */
-@Tag("show-console-4")
 class SweepIT {
     private static final List<String> ROLES = List.of(
             "operator",
@@ -42,18 +39,20 @@ class SweepIT {
             "distributor",
             "supplier",
             "clerk");
-    private static final List<String> CANARIES = List.of("Quokka", "quokka", "6921234500019");
     private static final List<String> MISFORMED =
             List.of("x", "%27%20or%201=1--", "..%2f", "a".repeat(300), "00000000-0000-0000-0000-000000000000");
     /** Only suppliers may ask for this path; a brand is refused even for its own file. {@link PartPapers} tests it. */
     private static final String FOR_SUPPLIERS = "/api/v1/partfiles/{party}/{product}/{sha256}";
 
     private static final String CROCKFORD = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-    private static DemoSite site;
-    private static Playwright playwright;
-    private static Browser browser;
+
+    @RegisterExtension
+    static final FreshBrand site = FreshBrand.withItems();
+
     private static OrganisationClient foreign;
     private static OrganisationClient own;
+    /** Words that only the other brand has. */
+    private static List<String> canaries;
 
     private final Random chance = new Random(4);
     private final List<String> differences = new ArrayList<>();
@@ -61,21 +60,14 @@ class SweepIT {
 
     @BeforeAll
     static void start() throws IOException {
-        site = DemoSite.shared();
-        playwright = Playwright.create();
-        browser = ChromiumFinder.launch(playwright);
-        foreign = new SecondBrand(site, browser).bringIn();
+        SecondBrand second = new SecondBrand(site);
+        foreign = second.withEverything();
+        canaries = List.of("Quokka", "quokka", second.brand().gtin(1));
         own = firstBrand();
     }
 
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
-
-    /** The demo's brand, with at least one thing of every kind. */
-    private static OrganisationClient firstBrand() throws IOException {
+    /** The class's own brand, with at least one thing of every kind. */
+    private static OrganisationClient firstBrand() {
         OrganisationClient house = new OrganisationClient(site, site.apiKey("brand-admin"));
         String[] link = site.item("OPEN").split("/");
         house.has(Kind.CODE, link[link.length - 1])
@@ -102,7 +94,7 @@ class SweepIT {
                 }
             }
         }
-        System.out.println("console-4: " + Probes.ALL.size() + " requests by id × " + askers().size() + " identities: "
+        System.out.println("sweep: " + Probes.ALL.size() + " requests by id × " + askers().size() + " identities: "
                 + compared + " pairs of answers compared, " + differences.size() + " differences");
         assertThat(differences).isEmpty();
         assertThat(Probes.ALL.stream().map(Probe::kind).collect(Collectors.toSet()))
@@ -111,10 +103,20 @@ class SweepIT {
 
     private static Map<String, OrganisationClient> askers() {
         Map<String, OrganisationClient> askers = new LinkedHashMap<>();
-        ROLES.forEach(role -> askers.put(role, new OrganisationClient(site, site.apiKey(role))));
+        ROLES.forEach(role -> askers.put(role, asker(role)));
         askers.put("nobody", new OrganisationClient(site, ""));
         askers.put("canary", foreign);
         return askers;
+    }
+
+    private static OrganisationClient asker(String role) {
+        OrganisationClient asker = role.equals("auditor")
+                ? OrganisationClient.signedIn(site, role)
+                : new OrganisationClient(site, site.apiKey(role));
+        assertThat(asker.call("GET", "/api/v1/products", "application/json", "").statusCode())
+                .as(role + " is known")
+                .isNotEqualTo(401);
+        return asker;
     }
 
     private void compare(String name, OrganisationClient asker, Probe probe, String id) {
@@ -129,17 +131,18 @@ class SweepIT {
     }
 
     private static String answer(OrganisationClient asker, Probe probe, String id) {
-        HttpResponse<String> answer = asker.call(
-                probe.method(),
-                probe.path().replace("ID", id),
-                probe.type(),
-                probe.body().replace("ID", id));
+        HttpResponse<String> answer =
+                asker.call(probe.method(), probe.path().replace("ID", id), probe.type(), body(probe, id));
         String body = answer.body()
                 .replace(id, "ID")
                 .replaceAll("\"submissions\":\\[[0-9,]+]", "SUBMISSIONS")
                 .replaceAll("[0-9]{13}", "TIME")
                 .replaceAll("[0-9a-f]{32}", "HEX");
         return answer.statusCode() + " " + body;
+    }
+
+    private static String body(Probe probe, String id) {
+        return probe.body().replace("OWN-NUMBER", site.gtin(4)).replace("ID", id);
     }
 
     /** The console's pages that name something by its id. */
@@ -162,7 +165,7 @@ class SweepIT {
                 Kind.UNIT);
         int pairs = 0;
         for (String role : List.of("brand-admin", "brand-user", "auditor", "distributor", "operator")) {
-            try (Desk desk = Desk.signIn(site, browser, role)) {
+            try (Desk desk = Desk.signIn(site, role)) {
                 for (Map.Entry<String, Kind> page : pages.entrySet()) {
                     String id = foreign.id(page.getValue());
                     pairs++;
@@ -177,7 +180,7 @@ class SweepIT {
                 }
             }
         }
-        System.out.println("console-4: " + pairs + " pairs of pages by id compared, 0 differences");
+        System.out.println("sweep: " + pairs + " pairs of pages by id compared, 0 differences");
     }
 
     private static String shown(Desk desk, String page, String id) {
@@ -227,10 +230,7 @@ class SweepIT {
                 String inBody =
                         misformed.replace("%27", "'").replace("%20", " ").replace("%2f", "/");
                 HttpResponse<String> answer = own.call(
-                        probe.method(),
-                        probe.path().replace("ID", misformed),
-                        probe.type(),
-                        probe.body().replace("ID", inBody));
+                        probe.method(), probe.path().replace("ID", misformed), probe.type(), body(probe, inBody));
                 asked++;
                 assertThat(answer.statusCode())
                         .as(probe.method() + " " + probe.path() + " " + probe.body() + " with " + misformed + ": "
@@ -238,25 +238,25 @@ class SweepIT {
                         .isBetween(probe.path().endsWith("comparisons") ? 200 : 400, 499);
             }
         }
-        System.out.println("console-4: " + asked + " requests with misformed ids, none of them a fault of the server");
+        System.out.println("sweep: " + asked + " requests with misformed ids, none of them a fault of the server");
     }
 
     @Test
     void nothingOfTheOtherBrandIsInAnyListOrPage() {
         int read = 0;
         for (String role : ROLES) {
-            OrganisationClient asker = new OrganisationClient(site, site.apiKey(role));
+            OrganisationClient asker = asker(role);
             for (String row : lists()) {
                 String body = asker.call("GET", row, "application/json", "").body();
                 read++;
                 if (!role.startsWith("operator")) {
-                    assertThat(CANARIES.stream().filter(body::contains))
+                    assertThat(canaries.stream().filter(body::contains))
                             .as(role + " " + row)
                             .isEmpty();
                 }
             }
         }
-        System.out.println("console-4: " + read + " lists read, nothing of the other brand in them");
+        System.out.println("sweep: " + read + " lists read, nothing of the other brand in them");
     }
 
     private static List<String> lists() {

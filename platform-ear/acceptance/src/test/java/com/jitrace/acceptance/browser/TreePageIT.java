@@ -2,7 +2,7 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.rules.Shown;
+import com.jitrace.acceptance.DemoSite;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -16,15 +16,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The genealogy page of a delivery on the real product, with a million relations in its read model (100,000 in everyday runs). */
+/** The genealogy page of a delivery on the real product, with a million relations in its read model. */
+@Tag("benchmark")
 class TreePageIT {
-    private static final int RELATIONS = Shown.size("tree.relations", 1_000_000, 100_000);
+    private static final int RELATIONS = 1_000_000;
     private static final int DELIVERY = 9_000;
     private static final int STOPS = 200;
-    private static final int VISITS = Shown.size("tree.visits", 15, 4);
+    private static final int VISITS = 15;
     private static final long PAINT_MILLIS_TARGET = 1_000;
     /** The limit is wide because other processes share the machine. */
-    private static final long PAINT_MILLIS_MAX = Shown.size("tree.millis", 3_000, 60_000);
+    private static final long PAINT_MILLIS_MAX = 3_000;
 
     private static final String PAINT = "() => new Promise(done => new PerformanceObserver(list => list.getEntries()"
             + ".filter(one => one.name === 'first-contentful-paint').forEach(one => done(one.startTime)))"
@@ -40,9 +41,7 @@ class TreePageIT {
 
     @BeforeAll
     static void start() throws Exception {
-        site = RELATIONS < 1_000_000
-                ? DemoSite.shared()
-                : DemoSite.open("tree", Map.of("JITRACE_JVM_OPTIONS", "")); // default JVM options, as in production
+        site = DemoSite.open("tree", Map.of("JITRACE_JVM_OPTIONS", "")); // default JVM options, as in production
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
@@ -108,7 +107,6 @@ class TreePageIT {
     }
 
     @Test
-    @Tag("show-parts-4")
     void theFirstPageOfADeliverysWayIsPaintedInTime() throws IOException {
         try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
             painted(desk, "forward", parts, STOPS);
@@ -127,7 +125,7 @@ class TreePageIT {
         }
         long first = millis[0];
         Arrays.sort(millis);
-        System.out.println("parts-4: the page " + way + " of " + of + " among " + RELATIONS + " relations: " + stops
+        System.out.println("genealogy: the page " + way + " of " + of + " among " + RELATIONS + " relations: " + stops
                 + " stops, first paint the first time after " + first + " ms, median of " + VISITS + " visits "
                 + millis[VISITS / 2] + ", slowest " + millis[VISITS - 1] + " ms (target " + PAINT_MILLIS_TARGET + ")");
         assertThat(millis[VISITS / 2]).isLessThanOrEqualTo(PAINT_MILLIS_MAX);

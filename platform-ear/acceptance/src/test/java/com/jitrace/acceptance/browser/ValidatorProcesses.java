@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.Running;
 import com.jitrace.launcher.process.Child;
 import com.jitrace.launcher.process.Deadline;
@@ -33,9 +34,9 @@ final class ValidatorProcesses {
     private static final long VERIFIES_SECONDS_MAX = 120;
     private static final int COUNT = 4;
 
-    private final DemoSite site;
+    private final BrandSite site;
 
-    ValidatorProcesses(DemoSite site) {
+    ValidatorProcesses(BrandSite site) {
         this.site = site;
     }
 

@@ -2,6 +2,7 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.BrandSite;
 import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -23,16 +24,18 @@ final class Visitor implements AutoCloseable {
     private static final int PAGE_BYTES_MAX = 14 * 1024;
     private static final int WIDTH_PIXELS = 320;
     private static final int PNG_WIDTH_AT = 16;
-    private final DemoSite site;
+    private final BrandSite site;
     private final BrowserContext context;
     private final Page page;
 
-    Visitor(DemoSite site, Browser browser) {
+    Visitor(BrandSite site, Browser browser) {
         this.site = site;
-        context = browser.newContext(new Browser.NewContextOptions()
-                .setViewportSize(WIDTH_PIXELS, 640)
-                .setJavaScriptEnabled(false)
-                .setLocale("en"));
+        context = site.newContext(
+                browser,
+                new Browser.NewContextOptions()
+                        .setViewportSize(WIDTH_PIXELS, 640)
+                        .setJavaScriptEnabled(false)
+                        .setLocale("en"));
         page = context.newPage();
     }
 
@@ -49,11 +52,6 @@ final class Visitor implements AutoCloseable {
         reads(chinese, state + "-zh");
         assertThat(context.cookies()).as("cookies").isEmpty();
         assertThat(bytes(with(address, "lang=zh-CN"))).isLessThan(PAGE_BYTES_MAX);
-    }
-
-    /** Checks the industry pack's panel on the open page. */
-    void seesPack(String id, String words) {
-        assertThat(page.getByTestId(id).innerText()).contains(words);
     }
 
     /** The text of the open page. */

@@ -195,6 +195,9 @@ final class Winery implements AutoCloseable {
 
     /** Wei has forgotten his password. Mei makes a link for him and does not learn the new password. */
     void findsALostPassword() {
+        try (Desk wei = Desk.stranger(site, browser, "/console/signin.xhtml")) {
+            assertThat(wei.click("forgot").page().getByTestId("forgot-how")).containsText("Ask an administrator");
+        }
         mei.open("team").click("help-wei@helan");
         String link = mei.page().getByTestId("password-link").innerText();
         Page page;

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.container;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.jitrace.acceptance.ServerStarts;
 import com.jitrace.micro.PacksCheck;
 import com.jitrace.spi.IndustryPack;
 import jakarta.enterprise.inject.Any;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Inside an unmodified Payara Micro: the CDI extension of an industry pack registers its bean, and the readiness check names it. */
-@Tag("in-container")
 @ArquillianTest
+@Tag("deep-installation")
 class PacksInContainerIT {
     @Inject
     @Any
@@ -34,6 +35,8 @@ class PacksInContainerIT {
 
     @Deployment
     static WebArchive application() {
+        // Arquillian starts a server for each deployment
+        ServerStarts.count();
         Path root = Path.of(System.getProperty("jitrace.root", "../.."));
         return ShrinkWrap.create(WebArchive.class, "in-container.war")
                 .addPackage(PacksCheck.class.getPackage())

@@ -1,0 +1,45 @@
+package com.jitrace.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The demo must have parts for everything that the README suggests to try. */
+class PartsOfTheDemoIT {
+    @RegisterExtension
+    static final SharedSite site = new SharedSite();
+
+    @Test
+    void partsWaitAtTheGateAreBuiltInAndAreTraced() {
+        Client clerk = Client.of(site, "brand-clerk");
+        String gate = clerk.get("/api/v1/gates").asJsonArray().getJsonObject(0).getString("id");
+        for (String arriving : codes("ARRIVING")) {
+            String answer = clerk.tell("/api/v1/gates/" + gate + "/scans", "{\"code\":\"" + arriving + "\"}")
+                    .body();
+            assertThat(answer).contains("\"decision\":\"ACCEPT\"");
+        }
+
+        Client brand = Client.of(site, "brand-admin");
+        List<String> stock = codes("IN_STOCK");
+        String bottleAndCork = "[\"" + stock.get(0) + "\",\"" + stock.get(stock.size() - 1) + "\"]";
+        brand.postFinal(
+                "/api/v1/assemblies",
+                "{\"item\":\"" + codes("TO_ASSEMBLE").get(0) + "\",\"parts\":" + bottleAndCork
+                        + ",\"region\":\"FR-GES\"}");
+
+        assertThat(brand.text("/api/v1/trace/back?of=" + codes("ASSEMBLED").get(0)))
+                .contains("Magnum bottle", "Natural cork 49");
+        assertThat(brand.text("/api/v1/trace/forward?of=" + codes("BUILT_IN").get(0)))
+                .contains("Magnum Cuvée du Moulin 2019");
+        assertThat(Web.get(site.parts("ASSEMBLED").get(0) + "?lang=en").body())
+                .contains("What is inside", "Natural cork 49");
+    }
+
+    private static List<String> codes(String state) {
+        return site.parts(state).stream()
+                .map(link -> link.replaceFirst(".*/", ""))
+                .toList();
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.acceptance.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.function.IntFunction;
+
+/** Visitors of a public installation with addresses of their own. Each check uses another part of the net, because the limits are for such parts. */
+final class ProxyWalk {
+    /** More than the links that one part of the net may try. */
+    private static final int TRIES_MAX = 60;
+
+    private static final int TOO_MANY = 429;
+    private static final int NO_SUCH_INVITATION = 422;
+    private static final int ANSWERS_WITHIN_MILLIS = 60_000;
+    private static final String BODY = "{\"token\":\"invented\",\"password\":\"" + FirstDayIT.PASSWORD + "\"}";
+
+    private final PublicSite site;
+
+    ProxyWalk(PublicSite site) {
+        this.site = site;
+    }
+
+    /** Opens a connection for one request. */
+    private interface Line {
+        Socket open() throws IOException;
+    }
+
+    void twoVisitorsHaveSeparateLimits() throws IOException {
+        assertThat(isLimited(() -> site.visit("127.0.1.5"), attempt -> "")).isTrue();
+        assertThat(status(() -> site.visit("127.0.2.5"), "")).isEqualTo(NO_SUCH_INVITATION);
+    }
+
+    void aVisitorCannotInventAnAddress() throws IOException {
+        assertThat(isLimited(() -> site.visit("127.0.3.5"), ProxyWalk::forged)).isTrue();
+    }
+
+    void aForgedHeaderFromAnUntrustedPeerChangesNothing() throws IOException {
+        int port = URI.create(site.behindTheProxy()).getPort();
+        Line past = () -> new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName("127.0.4.5"), 0);
+        assertThat(isLimited(past, ProxyWalk::forged)).isTrue();
+    }
+
+    /** Another part of the net in each attempt. */
+    private static String forged(int attempt) {
+        String address = "198.51." + attempt + ".7";
+        return "X-Forwarded-For: " + address + "\r\nForwarded: for=" + address + "\r\n";
+    }
+
+    private boolean isLimited(Line line, IntFunction<String> headers) throws IOException {
+        for (int attempt = 1; attempt <= TRIES_MAX; attempt++) {
+            if (status(line, headers.apply(attempt)) == TOO_MANY) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Tries an invented invitation and returns the status of the answer. */
+    private int status(Line line, String headers) throws IOException {
+        try (Socket socket = line.open()) {
+            socket.setSoTimeout(ANSWERS_WITHIN_MILLIS);
+            String request = "POST /api/v1/invitations/acceptances HTTP/1.1\r\nHost: "
+                    + URI.create(site.url()).getHost() + "\r\nContent-Type: application/json\r\nContent-Length: "
+                    + BODY.length() + "\r\nConnection: close\r\n" + headers + "\r\n" + BODY;
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            String first = String.valueOf(
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                            .readLine());
+            assertThat(first).as("an answer").startsWith("HTTP/1.1 ");
+            return Integer.parseInt(first.split(" ")[1]);
+        }
+    }
+}

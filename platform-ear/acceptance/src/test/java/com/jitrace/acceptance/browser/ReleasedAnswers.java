@@ -1,0 +1,140 @@
+package com.jitrace.acceptance.browser;
+
+import static com.jitrace.acceptance.browser.Release.rows;
+import static com.jitrace.acceptance.browser.Release.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.jitrace.chain.checkpoint.CheckpointText;
+import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.launcher.process.Deadline;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/** Compares today's answers with those that a release gave. They may have new fields, but no missing or changed ones. */
+record ReleasedAnswers(Caller anybody, JsonObject contents) {
+    /** An upgrade may build the read models anew after the start. */
+    private static final Duration OPENED_WITHIN = Duration.ofSeconds(90);
+
+    /** Whether a shipment is late depends on the day. */
+    private static final String OF_THE_MOMENT = "late";
+
+    /** The states that stay when the brand's licence has ended; each other one becomes RETIRED. */
+    private static final Set<String> BEYOND_THE_LICENCE = Set.of("MISTYPED", "UNKNOWN", "RECALLED", "STOLEN");
+
+    /** Returns the end of the brand's last licence, which these entries prove. */
+    End theLogBeginsWithTheCheckpoint() {
+        String note = text(contents, "checkpoint");
+        CheckpointText then = CheckpointText.parse(note.substring(0, note.indexOf("\n\n") + 1))
+                .orElseThrow();
+        assertThat(anybody.get("/chain/checkpoint").body()).startsWith(then.origin() + "\n");
+        List<String> leaves = LongStream.range(0, then.size())
+                .mapToObj(index -> anybody.get("/chain/entries/" + index).body())
+                .toList();
+        assertThat(LogTree.root(leaves.stream()
+                        .map(leaf -> leaf.getBytes(StandardCharsets.UTF_8))
+                        .toList()))
+                .as("root of the first %d entries", then.size())
+                .isEqualTo(then.root());
+        return End.at(leaves.stream()
+                .map(Phone::json)
+                .filter(leaf -> text(leaf, "t").equals("licence"))
+                .mapToLong(leaf -> leaf.getAsJsonObject("body").get("until").getAsLong())
+                .max()
+                .orElseThrow());
+    }
+
+    void itemsHaveTheirStates(End licence) {
+        for (JsonObject item : rows(contents, "items")) {
+            // the states were recorded without a consumer's place
+            String path = text(item, "path").replaceFirst("\\?.*", "");
+            List<String> right = statesToday(text(item, "state"), licence);
+            becomesEmpty(() -> {
+                String state =
+                        text(Phone.json(anybody.get(path + "?format=json").body()), "state");
+                return right.contains(state) ? List.of() : List.of(path + " is " + state + " and not " + right);
+            });
+        }
+        System.out.println("released-data: " + text(contents, "release") + ": "
+                + rows(contents, "items").size() + " items have their states");
+    }
+
+    /** The states that are right today for an item that was recorded with this one. */
+    static List<String> statesToday(String recorded, End licence) {
+        if (licence.isFarAhead() || BEYOND_THE_LICENCE.contains(recorded)) {
+            return List.of(recorded);
+        }
+        return licence.isLongPast() ? List.of("RETIRED") : List.of(recorded, "RETIRED");
+    }
+
+    void listsAreTheSame(Map<String, Caller> byRole, End licence) {
+        JsonObject lists = contents.getAsJsonObject("lists");
+        assertThat(lists.keySet()).isNotEmpty();
+        becomesEmpty(() -> {
+            List<String> differences = new ArrayList<>();
+            for (String list : lists.keySet()) {
+                String[] roleAndPath = list.split(" ", 2);
+                Caller caller = Objects.requireNonNull(byRole.get(roleAndPath[0]), list);
+                differ(list, today(lists.get(list), licence), caller.json("/api/v1/" + roleAndPath[1]), differences);
+            }
+            return differences;
+        });
+        System.out.println("released-data: " + text(contents, "release") + ": " + lists.size() + " lists are the same");
+    }
+
+    /** The demo's authorisations end within minutes of its licence. */
+    private static JsonElement today(JsonElement recorded, End licence) {
+        JsonElement expected = recorded.deepCopy();
+        if (!licence.isFarAhead() && expected instanceof JsonArray rows) {
+            for (JsonElement row : rows) {
+                if (row instanceof JsonObject fields && fields.remove("authorised") != null && licence.isLongPast()) {
+                    fields.addProperty("authorised", false);
+                }
+            }
+        }
+        return expected;
+    }
+
+    private static void becomesEmpty(Supplier<List<String>> differences) {
+        if (!Deadline.await(OPENED_WITHIN, () -> differences.get().isEmpty())) {
+            assertThat(differences.get()).isEmpty();
+        }
+    }
+
+    /** Adds the fields that are missing or changed; new ones are ignored. */
+    static void differ(String where, JsonElement before, JsonElement now, List<String> differences) {
+        if (before instanceof JsonObject then && now instanceof JsonObject today) {
+            for (String name : then.keySet()) {
+                if (!today.has(name)) {
+                    if (!mayHaveExpired(then.get(name))) {
+                        differences.add(where + "." + name + " is gone");
+                    }
+                } else if (!name.equals(OF_THE_MOMENT)) {
+                    differ(where + "." + name, then.get(name), today.get(name), differences);
+                }
+            }
+        } else if (before instanceof JsonArray then && now instanceof JsonArray today && then.size() == today.size()) {
+            for (int i = 0; i < then.size(); i++) {
+                differ(where + "[" + i + "]", then.get(i), today.get(i), differences);
+            }
+        } else if (!before.equals(now)) {
+            differences.add(where + " was " + before + " and is " + now);
+        }
+    }
+
+    /** Files of jobs are deleted after some time. */
+    private static boolean mayHaveExpired(JsonElement value) {
+        return value instanceof JsonObject file
+                && file.has("until")
+                && !End.at(file.get("until").getAsLong()).isFarAhead();
+    }
+}
