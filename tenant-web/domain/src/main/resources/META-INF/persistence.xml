@@ -73,12 +73,12 @@
     <class>com.jitrace.app.sync.readmodel.ItemRun</class>
     <class>com.jitrace.app.sync.readmodel.ItemEvent</class>
     <class>com.jitrace.app.sync.readmodel.RecallFlag</class>
-    <class>com.jitrace.app.goods.capture.SsccSerial</class>
-    <class>com.jitrace.app.goods.capture.UnitLabel</class>
-    <class>com.jitrace.app.goods.capture.ProductionLot</class>
-    <class>com.jitrace.app.goods.capture.MovementImport</class>
-    <class>com.jitrace.app.goods.capture.Discrepancy</class>
-    <class>com.jitrace.app.goods.capture.DeliveryReport</class>
+    <class>com.jitrace.app.goods.packing.SsccSerial</class>
+    <class>com.jitrace.app.goods.unit.UnitLabel</class>
+    <class>com.jitrace.app.goods.lot.ProductionLot</class>
+    <class>com.jitrace.app.goods.fileimport.MovementImport</class>
+    <class>com.jitrace.app.goods.delivery.Discrepancy</class>
+    <class>com.jitrace.app.goods.delivery.DeliveryReport</class>
     <class>com.jitrace.app.sync.readmodel.PackedUnit</class>
     <class>com.jitrace.app.sync.readmodel.UnitEvent</class>
     <class>com.jitrace.app.sync.readmodel.CertifiedLot</class>

@@ -29,8 +29,8 @@ class LimitsInTheManualTest {
                 "docs/security.md; | people in an organisation | {organisation.account.Team.PEOPLE_MAX} |",
                 "docs/consumer-page.md; | description | {consumer.report.ReportWords.DETAILS_CHARACTERS_MAX} characters |",
                 "docs/consumer-page.md; | unread reports of an organisation | {consumer.report.Reporting.NEW_MAX} |",
-                "docs/supply-chain.md; | cases in one step off the line | {goods.capture.PackingIntoCases.CASES_MAX} |",
-                "docs/inputs.md; | movements | {goods.capture.ImportFile.ROWS_MAX} | {goods.capture.ImportFile.COLUMNS_MAX} |"
+                "docs/supply-chain.md; | cases in one step off the line | {goods.packing.PackingIntoCases.CASES_MAX} |",
+                "docs/inputs.md; | movements | {goods.fileimport.ImportFile.ROWS_MAX} | {goods.fileimport.ImportFile.COLUMNS_MAX} |"
             })
     void aLimitIsTheConstantOfTheCode(String page, String text) throws Exception {
         Matcher constants = CONSTANT.matcher(text);

@@ -2,13 +2,13 @@ package com.jitrace.app.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
-import com.jitrace.app.goods.capture.ImportingMovements;
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PackingItems;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
-import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.assembly.AsBuilt;

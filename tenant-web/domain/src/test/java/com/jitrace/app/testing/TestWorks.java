@@ -2,14 +2,14 @@ package com.jitrace.app.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.code.CaseLabel;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;

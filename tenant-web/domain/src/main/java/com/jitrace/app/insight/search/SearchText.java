@@ -1,7 +1,7 @@
 package com.jitrace.app.insight.search;
 
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumbers;
 import java.text.Normalizer;

@@ -1,8 +1,8 @@
 package com.jitrace.app.insight.search;
 
-import com.jitrace.app.goods.capture.Sscc;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;

@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.capture.AssemblySnapshot;
-import com.jitrace.app.goods.capture.Recorded.Trouble;
+import com.jitrace.app.goods.outcome.Recorded.Trouble;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;

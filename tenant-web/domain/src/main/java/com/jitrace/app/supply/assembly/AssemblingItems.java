@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
-import com.jitrace.app.goods.capture.AssemblySnapshot;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Recorded.Trouble;
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Recorded.Trouble;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

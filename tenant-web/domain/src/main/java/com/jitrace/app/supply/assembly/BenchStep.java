@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.capture.AssemblySnapshot;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import org.hibernate.Session;

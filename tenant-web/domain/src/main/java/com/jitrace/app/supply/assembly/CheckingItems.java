@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
-import com.jitrace.app.goods.capture.AssemblySnapshot;
-import com.jitrace.app.goods.capture.Obstacle;
-import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

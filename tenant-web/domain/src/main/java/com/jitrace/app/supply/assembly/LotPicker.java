@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
-import com.jitrace.app.goods.capture.AssemblySnapshot;
-import com.jitrace.app.goods.capture.Lots;
-import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Parts;

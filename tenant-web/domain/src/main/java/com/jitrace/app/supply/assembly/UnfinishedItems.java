@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.capture.Obstacle;
-import com.jitrace.app.goods.capture.UnfinishedGoods;
+import com.jitrace.app.goods.movement.UnfinishedGoods;
+import com.jitrace.app.goods.outcome.Obstacle;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;

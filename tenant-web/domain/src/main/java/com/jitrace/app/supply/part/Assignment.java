@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.capture.Commissioning;
+import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import java.util.Set;

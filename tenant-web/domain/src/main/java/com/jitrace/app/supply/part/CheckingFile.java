@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.capture.Commissioning;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.supply.part.RecordFault.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.capture.Commissioning;
+import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;

@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.capture.Commissioning;
-import com.jitrace.app.goods.capture.FillingCases;
-import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
-import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CaseLabel;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.packing.FillingCases;
+import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.recording.Commissioning;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.capture.Commissioning;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Selection;
-import com.jitrace.app.goods.capture.UncoveredRegion;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.recording.Commissioning;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

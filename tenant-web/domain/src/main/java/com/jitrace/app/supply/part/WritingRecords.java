@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.capture.Commissioning;
-import com.jitrace.app.goods.capture.PlaceInput;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.recording.Commissioning;
+import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.chain.merkle.Opening;

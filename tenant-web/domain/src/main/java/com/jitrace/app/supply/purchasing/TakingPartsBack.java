@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;

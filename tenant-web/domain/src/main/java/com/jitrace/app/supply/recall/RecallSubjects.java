@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.capture.Lots;
-import com.jitrace.app.goods.capture.Selection;
-import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.capture.Lots;
-import com.jitrace.app.goods.capture.ProductionLot;
-import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

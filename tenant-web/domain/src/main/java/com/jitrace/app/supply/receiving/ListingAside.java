@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

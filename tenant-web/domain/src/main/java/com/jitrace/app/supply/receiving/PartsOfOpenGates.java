@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.capture.GatedParts;
+import com.jitrace.app.goods.recording.GatedParts;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
 import org.hibernate.Session;

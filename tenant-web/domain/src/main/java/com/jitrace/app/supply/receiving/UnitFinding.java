@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.capture.Sscc;
-import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;

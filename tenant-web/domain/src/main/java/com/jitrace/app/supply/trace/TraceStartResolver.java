@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.capture.Lots;
-import com.jitrace.app.goods.capture.ProductionLot;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Parts;

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.capture.Lots;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

@@ -6,8 +6,8 @@ import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Wording;
-import com.jitrace.app.goods.capture.MovingItems;
 import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.leaving.EndingOrganisation;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.ClosingOrganisations;

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.selection.Selection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package com.jitrace.app.insight.numbers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.time.LocalDate;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.readmodel.GoodsGroup;

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.AssemblySnapshot;
-import com.jitrace.app.goods.capture.Recorded.Trouble;
+import com.jitrace.app.goods.outcome.Recorded.Trouble;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;

@@ -4,11 +4,11 @@ import static com.jitrace.app.testing.TestWorks.GOOD;
 import static com.jitrace.app.testing.TestWorks.PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
-import com.jitrace.app.goods.capture.Lots;
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.TwoPersons;

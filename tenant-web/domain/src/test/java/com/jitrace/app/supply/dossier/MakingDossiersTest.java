@@ -2,12 +2,12 @@ package com.jitrace.app.supply.dossier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.testing.FullSlots;

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.testing.TestWorks;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.TwoPersons;

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.receiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.Sscc;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.unit.Sscc;
 import org.junit.jupiter.api.Test;
 
 class ScannedTextTest {

@@ -5,7 +5,7 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.CorrectingRecords;
+import com.jitrace.app.goods.movement.CorrectingRecords;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.TwoPersons;

@@ -1,10 +1,6 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.consumer.scananalysis.CountingChecks;
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
@@ -14,6 +10,10 @@ import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

@@ -1,8 +1,8 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.receiving.DecidedScans;

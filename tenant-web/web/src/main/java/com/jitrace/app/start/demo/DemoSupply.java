@@ -1,8 +1,8 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.DrawingCodes;
 import com.jitrace.app.supply.part.Measured;

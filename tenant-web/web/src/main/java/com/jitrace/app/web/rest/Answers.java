@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;

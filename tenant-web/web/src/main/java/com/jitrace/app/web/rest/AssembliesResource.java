@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.capture.DeliveryDecision;
-import com.jitrace.app.goods.capture.ReportedPieces;
-import com.jitrace.app.goods.capture.SettlingDeliveries;
+import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.ReportedPieces;
+import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;

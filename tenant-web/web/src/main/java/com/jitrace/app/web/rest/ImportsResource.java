@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.capture.ImportFile;
-import com.jitrace.app.goods.capture.ImportingMovements;
-import com.jitrace.app.goods.capture.RowFault;
+import com.jitrace.app.goods.fileimport.ImportFile;
+import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.fileimport.RowFault;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;

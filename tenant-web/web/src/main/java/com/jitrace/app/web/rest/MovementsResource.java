@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.capture.CorrectingRecords;
-import com.jitrace.app.goods.capture.DeliveryComparison;
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.NamingRefusedCodes;
-import com.jitrace.app.goods.capture.PackingItems;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.ReceivingGoods;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.delivery.DeliveryComparison;
+import com.jitrace.app.goods.delivery.ReceivingGoods;
+import com.jitrace.app.goods.movement.CorrectingRecords;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.NamingRefusedCodes;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;

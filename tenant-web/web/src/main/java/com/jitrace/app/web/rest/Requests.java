@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.geo.TypedPlace;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.WrittenTime;

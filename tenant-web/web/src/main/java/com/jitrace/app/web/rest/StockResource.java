@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.goods.capture.Discrepancy;
-import com.jitrace.app.goods.capture.GoodsAtHand;
-import com.jitrace.app.goods.capture.ReceivingGoods;
+import com.jitrace.app.goods.custody.GoodsAtHand;
+import com.jitrace.app.goods.delivery.Discrepancy;
+import com.jitrace.app.goods.delivery.ReceivingGoods;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;

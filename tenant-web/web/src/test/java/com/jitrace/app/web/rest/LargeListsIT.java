@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.GoodsAtHand;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.custody.GoodsAtHand;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.insight.stock.ListPage;

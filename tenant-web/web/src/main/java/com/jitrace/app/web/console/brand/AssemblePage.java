@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.AssemblyRecorder;
-import com.jitrace.app.goods.capture.LastPlaces;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.assembly.CheckingItems;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Shell;

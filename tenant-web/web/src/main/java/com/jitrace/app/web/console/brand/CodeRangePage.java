@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.ReleasingCodes;
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.ExportingCodes;
+import com.jitrace.app.goods.movement.ReleasingCodes;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;

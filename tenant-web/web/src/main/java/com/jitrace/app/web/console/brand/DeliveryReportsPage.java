@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.DeliveryDecision;
-import com.jitrace.app.goods.capture.DeliveryState;
-import com.jitrace.app.goods.capture.ReportedPieces;
-import com.jitrace.app.goods.capture.SettlingDeliveries;
+import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DeliveryState;
+import com.jitrace.app.goods.delivery.ReportedPieces;
+import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.LastPlaces;
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.NumberingUnits;
-import com.jitrace.app.goods.capture.Obstacle;
-import com.jitrace.app.goods.capture.PackingItems;
-import com.jitrace.app.goods.capture.PlaceInput;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.ReleasingCodes;
-import com.jitrace.app.goods.capture.Selection;
-import com.jitrace.app.goods.capture.Sscc;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.movement.ReleasingCodes;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.packing.NumberingUnits;
+import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.web.console.insight.GoodsList;

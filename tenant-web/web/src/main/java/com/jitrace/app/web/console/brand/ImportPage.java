@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.capture.ImportFile;
-import com.jitrace.app.goods.capture.ImportPreview;
-import com.jitrace.app.goods.capture.ImportingInBackground;
-import com.jitrace.app.goods.capture.ImportingMovements;
-import com.jitrace.app.goods.capture.RowFault;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.fileimport.ImportFile;
+import com.jitrace.app.goods.fileimport.ImportPreview;
+import com.jitrace.app.goods.fileimport.ImportingInBackground;
+import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.fileimport.RowFault;
 import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;

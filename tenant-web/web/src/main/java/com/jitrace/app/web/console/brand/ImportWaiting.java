@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.ImportingMovements;
+import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Navigation;

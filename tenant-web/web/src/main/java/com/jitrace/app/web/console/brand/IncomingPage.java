@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.DeliveryComparison;
-import com.jitrace.app.goods.capture.Discrepancy;
-import com.jitrace.app.goods.capture.LastPlaces;
-import com.jitrace.app.goods.capture.ReceivingGoods;
-import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.delivery.DeliveryComparison;
+import com.jitrace.app.goods.delivery.Discrepancy;
+import com.jitrace.app.goods.delivery.ReceivingGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;

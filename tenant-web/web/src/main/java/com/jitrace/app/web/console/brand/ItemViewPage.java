@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.GoodsAtHand;
-import com.jitrace.app.goods.capture.KnownItem;
-import com.jitrace.app.goods.capture.KnownItems;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.custody.GoodsAtHand;
+import com.jitrace.app.goods.custody.KnownItem;
+import com.jitrace.app.goods.custody.KnownItems;
 import com.jitrace.app.insight.numbers.SummingUp;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Standings;

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.capture.Hindrance;
-import com.jitrace.app.goods.capture.NamedGoods;
-import com.jitrace.app.goods.capture.Obstacle;
-import com.jitrace.app.goods.capture.Recorded;
-import com.jitrace.app.goods.capture.RefusedRecords;
+import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RefusedRecords;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;

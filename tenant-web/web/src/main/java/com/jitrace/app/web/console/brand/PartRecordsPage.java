@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.LastPlaces;
 import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.part.Characteristic;
 import com.jitrace.app.supply.part.Measured;
 import com.jitrace.app.supply.part.PartFiles;

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.brand;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedPlace;
-import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.text.Language;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.Selection;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.selection.Selection;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.Locale;
 import java.util.function.ToIntFunction;

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.RecalledGoods;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.custody.RecalledGoods;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.supply.part.Characteristic;

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.RecordedGoods;
+import com.jitrace.app.goods.outcome.RecordedGoods;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.Shell;

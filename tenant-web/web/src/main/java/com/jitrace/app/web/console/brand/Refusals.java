@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.RefusedRecords;
+import com.jitrace.app.goods.outcome.RefusedRecords;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.Submissions;
 import jakarta.enterprise.context.RequestScoped;

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.purchasing.RatingSuppliers;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.web.console.layout.Here;

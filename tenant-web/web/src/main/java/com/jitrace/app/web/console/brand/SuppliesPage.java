@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.capture.LastPlaces;
-import com.jitrace.app.goods.capture.MovingItems;
-import com.jitrace.app.goods.capture.PackingIntoCases;
-import com.jitrace.app.goods.capture.Recorded;
 import com.jitrace.app.goods.code.CaseLabel;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.part.DrawingCodes;
 import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.part.RegisteringParts;

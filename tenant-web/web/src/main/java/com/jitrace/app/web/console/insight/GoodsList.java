@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.CountingRecalled;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;

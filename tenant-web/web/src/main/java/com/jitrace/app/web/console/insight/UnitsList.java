@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.goods.capture.Sscc;
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingUnits;

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.brand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.text.Language;
 import org.junit.jupiter.api.Test;
 

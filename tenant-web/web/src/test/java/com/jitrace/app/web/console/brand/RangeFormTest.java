@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.brand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.selection.Selection;
 import org.junit.jupiter.api.Test;
 
 class RangeFormTest {

@@ -1,0 +1,188 @@
+package com.jitrace.app.goods.custody;
+
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.TransitTime;
+import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** What an organisation holds, expects and has sent, according to the chain. */
+@ApplicationScoped
+public class GoodsAtHand {
+    /** Most runs of each list in one answer. */
+    public static final int ROWS_MAX = 500;
+
+    /**
+     * A run of items.
+     *
+     * @param place ISO 3166-2 region where they were last received or released, or ""
+     * @param unit the unit that directly contains them, or ""
+     * @param sscc the number on that unit's label, or ""
+     */
+    public record Lot(String ref, int first, int last, String status, String place, String unit, String sscc) {
+        public int count() {
+            return last - first + 1;
+        }
+    }
+
+    /**
+     * Goods that this organisation sent and that were not received yet.
+     *
+     * @param to party id
+     * @param since when the shipment was certified, milliseconds since 1970, UTC; 0 = unknown
+     * @param late whether it takes longer than its {@link TransitTime} allows
+     */
+    public record UnderWay(Lot lot, String to, long since, boolean late) {}
+
+    /** A unit whose contents this organisation may see. */
+    public record UnitView(
+            PackedUnit unit,
+            String sscc,
+            List<Lot> contents,
+            List<String> units,
+            List<UnitEvent> journey,
+            Map<Long, String> regions) {
+        /** Where a step was recorded; "" when it names no place, or this organisation was not told of it. */
+        public String region(UnitEvent step) {
+            return regions.getOrDefault(step.leafIndex(), "");
+        }
+
+        public int count() {
+            return contents.stream().mapToInt(Lot::count).sum();
+        }
+    }
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final UnitLabels labels;
+    private final CurrentUser user;
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    GoodsAtHand(
+            Databases databases, Organisations organisations, ReadModel model, UnitLabels labels, CurrentUser user) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.model = model;
+        this.labels = labels;
+        this.user = user;
+    }
+
+    /** Goods that this organisation holds, sorted by place. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<Lot> stock(int offset) {
+        List<String> own = parties();
+        return databases.of(
+                self(),
+                session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
+                        .map(row -> lot(session, row))
+                        .sorted(Comparator.comparing(Lot::place)
+                                .thenComparing(Lot::ref)
+                                .thenComparing(Lot::first))
+                        .toList());
+    }
+
+    /** Goods that others sent to this organisation. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<Lot> incoming(int offset) {
+        List<String> own = parties();
+        return databases.of(
+                self(),
+                session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
+                        .map(row -> lot(session, row))
+                        .toList());
+    }
+
+    /** Goods that this organisation sent and that were not received yet. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<UnderWay> underWay(int offset) {
+        List<String> own = parties();
+        return databases.of(
+                self(),
+                session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
+                        .map(row -> underWay(session, row))
+                        .toList());
+    }
+
+    private UnderWay underWay(Session session, ItemRun row) {
+        long since = model.journey(session, row.ref(), row.run().first()).stream()
+                .filter(event -> event.act().equals("ship"))
+                .mapToLong(event -> event.blockTime())
+                .max()
+                .orElse(0);
+        TransitTime time = new TransitTime(Sql.of(
+                        "SELECT MAX(usual_millis) FROM rm_holding WHERE ?",
+                        GoodsGroup.of(row.ref(), row.run().state()).condition())
+                .number(session));
+        return new UnderWay(
+                lot(session, row), row.run().state().addressee(), since, since > 0 && clock.millis() > time.due(since));
+    }
+
+    /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public Optional<UnitView> unit(String named) {
+        HashSet<String> own = new HashSet<>(parties());
+        return databases.of(
+                self(),
+                session -> labels.unit(session, named)
+                        .flatMap(id -> new Units(session).find(id))
+                        .filter(unit -> UnitLabels.concerns(session, unit, own))
+                        .map(unit -> new UnitView(
+                                unit,
+                                labels.sscc(session, unit.id()).orElse(""),
+                                new Units(session)
+                                        .contents(unit.id()).stream()
+                                                .map(row -> lot(session, row))
+                                                .toList(),
+                                new Units(session)
+                                        .inside(unit.id()).stream()
+                                                .map(PackedUnit::id)
+                                                .toList(),
+                                new Units(session).journey(unit.id()),
+                                new Units(session).regions(unit.id()))));
+    }
+
+    private Lot lot(Session session, ItemRun row) {
+        ItemState state = row.run().state();
+        return new Lot(
+                row.ref(),
+                row.run().first(),
+                row.run().last(),
+                state.status(),
+                state.place(),
+                state.unit(),
+                state.unit().isEmpty() ? "" : labels.sscc(session, state.unit()).orElse(""));
+    }
+
+    private OrganisationId self() {
+        return user.required().organisation();
+    }
+
+    private List<String> parties() {
+        return organisations.parties(self()).stream().map(Party::id).toList();
+    }
+}

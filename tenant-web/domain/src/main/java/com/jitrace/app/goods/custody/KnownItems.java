@@ -1,0 +1,59 @@
+package com.jitrace.app.goods.custody;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Finds an item by its printed code. Items that this organisation may not see give the same empty answer as codes that do not exist. */
+@ApplicationScoped
+public class KnownItems {
+    private final Databases databases;
+    private final CodeLookup decoding;
+    private final ReadModel model;
+    private final CurrentUser user;
+
+    @Inject
+    private RecalledGoods recalled;
+
+    @Inject
+    KnownItems(Databases databases, CodeLookup decoding, ReadModel model, CurrentUser user) {
+        this.databases = databases;
+        this.decoding = decoding;
+        this.model = model;
+        this.user = user;
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<KnownItem> find(String typed) {
+        return known(LabelText.code(typed).flatMap(decoding::locate));
+    }
+
+    /** The item with this index in a batch, counted from 0. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<KnownItem> find(String ref, int index) {
+        return known(decoding.locate(ref, index));
+    }
+
+    private Optional<KnownItem> known(Optional<IssuedItem> located) {
+        OrganisationId self = user.required().organisation();
+        return located.flatMap(item -> databases
+                .of(self, session -> {
+                    ItemState state = model.state(session, item.ref(), item.index());
+                    return state.status().isEmpty()
+                            ? Optional.<KnownItem>empty()
+                            : Optional.of(
+                                    new KnownItem(state, model.journey(session, item.ref(), item.index()), false));
+                })
+                .map(known -> new KnownItem(known.state(), known.journey(), recalled.isRecalled(item))));
+    }
+}

@@ -1,0 +1,199 @@
+package com.jitrace.app.goods.custody;
+
+import com.jitrace.app.goods.custody.ExpectedGoods.UnitState;
+import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Predicts by the validators' rules (docs/spec/entries.md) why they would refuse a step, as far as that is certain. An organisation sees every entry
+ * about goods that it holds or expects, and a brand every entry about items that it issued; for other goods no obstacle is reported.
+ */
+public final class MovementRules {
+    /** @param other the party or the unit for the message, or "" */
+    private record Found(Obstacle why, String other) {
+        static Optional<Found> of(Obstacle why) {
+            return Optional.of(new Found(why, ""));
+        }
+
+        static Optional<Found> of(Obstacle why, String other) {
+            return Optional.of(new Found(why, other));
+        }
+    }
+
+    private static final Optional<Found> NOTHING = Optional.empty();
+
+    private final ExpectedGoods goods;
+    private final String author;
+    private final boolean own;
+
+    /**
+     * @param author the party that signs
+     * @param own whether it is the brand of the goods
+     */
+    public MovementRules(ExpectedGoods goods, String author, boolean own) {
+        this.goods = goods;
+        this.author = author;
+        this.own = own;
+    }
+
+    /** The obstacles for an act with these items; equal ones of neighbouring items are joined. */
+    public List<Hindrance> items(String act, List<BatchItems> items, String unit) {
+        List<Hindrance> all = new ArrayList<>();
+        for (BatchItems some : items) {
+            for (Ranges.Range range : some.ranges().ranges()) {
+                for (Run run : goods.items(some.batch(), range.first(), range.last())) {
+                    found(act, run.state(), unit)
+                            .map(found -> Hindrance.of(
+                                    found.why(),
+                                    NamedGoods.items(some.batch(), run.first(), run.last()),
+                                    found.other()))
+                            .ifPresent(hindrance -> add(all, hindrance));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static void add(List<Hindrance> all, Hindrance next) {
+        int end = all.size() - 1;
+        if (end >= 0 && all.get(end).goesOnWith(next)) {
+            all.set(end, all.get(end).and(next));
+        } else {
+            all.add(next);
+        }
+    }
+
+    /** The obstacle for an act with a whole unit. */
+    public Optional<Hindrance> unit(String act, String id, String from) {
+        return goods.unit(id)
+                .filter(UnitState::sure)
+                .flatMap(unit -> switch (act) {
+                    case "receive" ->
+                        unit.isTopmost() ? awaited(unit.custody()) : Found.of(Obstacle.PACKED, unit.inside());
+                    case "unpack" -> unit.inside().equals(from) ? NOTHING : Found.of(Obstacle.NOT_INSIDE, from);
+                    // recording the shipment first takes the brand's case off its pallet
+                    case "ship" -> unit.isTopmost() || own ? around(id) : Found.of(Obstacle.PACKED, unit.inside());
+                    default -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(Obstacle.PACKED, unit.inside());
+                })
+                .map(found -> Hindrance.of(found.why(), NamedGoods.unit(id), found.other()));
+    }
+
+    private Optional<Found> around(String id) {
+        return goods.topmost(id).filter(UnitState::sure).flatMap(unit -> inHand(unit.custody()));
+    }
+
+    /** The obstacle for packing into a unit or taking goods out of it; a new unit has none. */
+    public Optional<Hindrance> around(String act, String id) {
+        Optional<UnitState> holder = act.equals("unpack") ? goods.topmost(id) : goods.unit(id);
+        return holder.filter(UnitState::sure)
+                .flatMap(unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(Obstacle.PACKED, unit.inside()))
+                .map(found -> Hindrance.of(found.why(), NamedGoods.unit(id), found.other()));
+    }
+
+    private Optional<Found> found(String act, ItemState state, String unit) {
+        if (state.status().equals(ExpectedGoods.UNSURE)) {
+            return NOTHING;
+        }
+        return switch (act) {
+            case "release" -> released(state);
+            case "receive" -> received(state);
+            case "return" -> returned(state);
+            case "pack" -> held(state).or(() -> loose(state));
+            case "unpack" -> state.unit().equals(unit) ? NOTHING : Found.of(Obstacle.NOT_INSIDE, unit);
+            default -> held(state);
+        };
+    }
+
+    /** Whether the known state is current: goods held by others may have changed without a visible entry. */
+    private boolean isTold(ItemState state) {
+        return own && !state.status().isEmpty()
+                || state.custodian().equals(author)
+                || state.addressee().equals(author);
+    }
+
+    private Optional<Found> released(ItemState state) {
+        if (!isTold(state) || state.status().equals(ItemState.ISSUED)) {
+            return NOTHING;
+        }
+        return state.status().equals(ItemState.RELEASED) ? Found.of(Obstacle.RELEASED) : over(state);
+    }
+
+    private Optional<Found> returned(ItemState state) {
+        if (!isTold(state) || state.status().equals(ItemState.SOLD)) {
+            return NOTHING;
+        }
+        return state.status().equals(ItemState.RELEASED) || state.status().equals(ItemState.ISSUED)
+                ? Found.of(Obstacle.NOT_SOLD)
+                : over(state);
+    }
+
+    private Optional<Found> received(ItemState state) {
+        if (own && state.status().isEmpty()) {
+            return NOTHING;
+        } else if (state.status().isEmpty()) {
+            return Found.of(Obstacle.NOT_SENT);
+        } else if (!state.status().equals(ItemState.RELEASED)) {
+            return over(state);
+        }
+        Optional<ItemState.Custody> custody = goods.custody(state);
+        if (custody.isPresent()
+                && custody.get().addressee().equals(author)
+                && !state.unit().isEmpty()) {
+            return Found.of(Obstacle.COMES_PACKED, goods.outermost(state.unit()));
+        }
+        return custody.flatMap(this::awaited);
+    }
+
+    private Optional<Found> awaited(ItemState.Custody custody) {
+        if (custody.addressee().equals(author)) {
+            return NOTHING;
+        }
+        return Found.of(
+                custody.custodian().equals(author) && custody.addressee().isEmpty()
+                        ? Obstacle.HELD
+                        : Obstacle.NOT_SENT);
+    }
+
+    /**
+     * Checks that an item is released, held by the author and not under way. A brand may not yet have the entry that released its own item, so an
+     * unknown state is no obstacle for it.
+     */
+    private Optional<Found> held(ItemState state) {
+        if (state.status().isEmpty()) {
+            return own ? NOTHING : Found.of(Obstacle.NOT_HELD);
+        }
+        return state.status().equals(ItemState.RELEASED) ? goods.custody(state).flatMap(this::inHand) : over(state);
+    }
+
+    private Optional<Found> inHand(ItemState.Custody custody) {
+        if (custody.addressee().equals(author)) {
+            return Found.of(Obstacle.TO_RECEIVE);
+        } else if (!custody.custodian().equals(author)) {
+            return Found.of(Obstacle.NOT_HELD);
+        }
+        return custody.addressee().isEmpty() ? NOTHING : Found.of(Obstacle.UNDER_WAY, custody.addressee());
+    }
+
+    private static Optional<Found> loose(ItemState state) {
+        return state.unit().isEmpty() ? NOTHING : Found.of(Obstacle.PACKED, state.unit());
+    }
+
+    private static Optional<Found> over(ItemState state) {
+        return switch (state.status()) {
+            case ItemState.ISSUED -> Found.of(Obstacle.NOT_RELEASED);
+            case ItemState.SOLD -> Found.of(Obstacle.SOLD);
+            case ItemState.CANCELLED -> Found.of(Obstacle.CANCELLED);
+            case ItemState.DESTROYED -> Found.of(Obstacle.DESTROYED);
+            case ItemState.CONSUMED -> Found.of(Obstacle.BUILT_IN);
+            default -> NOTHING;
+        };
+    }
+}

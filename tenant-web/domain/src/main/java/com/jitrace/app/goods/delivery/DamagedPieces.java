@@ -1,0 +1,35 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.sync.readmodel.Run;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Pieces that were reported as damaged. They cannot be sold until their report is closed with the decision that they are good. */
+public final class DamagedPieces {
+    private DamagedPieces() {}
+
+    /** The damaged pieces among these, as obstacles for a sale; call it in a transaction of the seller. */
+    public static List<Hindrance> among(Session session, List<BrandShare> shares) {
+        Pieces wanted = shares.stream()
+                .flatMap(share -> share.items().stream())
+                .map(items -> Pieces.of(items.ranges().ranges().stream()
+                        .map(range -> new Pieces.Stretch(items.batch(), new Run.Span(range.first(), range.last())))
+                        .toList()))
+                .reduce(Pieces.NONE, Pieces::or);
+        return new DeliveryReports(session)
+                .reported(DeliveryReport.Kind.DAMAGED, wanted).stretches().stream()
+                        .map(some -> Hindrance.of(
+                                Obstacle.DAMAGED,
+                                NamedGoods.items(
+                                        some.ref(),
+                                        some.span().first(),
+                                        some.span().last()),
+                                ""))
+                        .toList();
+    }
+}

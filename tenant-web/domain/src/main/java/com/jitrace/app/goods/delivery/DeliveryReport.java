@@ -1,0 +1,151 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+
+/**
+ * A receiver's report that pieces came damaged or did not come. Sender and receiver each have a copy in their own database; where the pieces are now
+ * follows from their read models ({@link DeliveryState}).
+ */
+@Entity
+@Table(name = "delivery_report")
+class DeliveryReport {
+    enum Kind {
+        MISSING,
+        DAMAGED
+    }
+
+    /**
+     * What the report is about.
+     *
+     * @param held for missing pieces: whether the receiver has them according to the record, because it received the unit that should contain them
+     */
+    record Subject(Kind kind, String sender, String receiver, Pieces.Stretch pieces, boolean held) {}
+
+    @Id
+    private String id;
+
+    private String kind;
+    private boolean byUs;
+    private String sender;
+    private String receiver;
+    private String ref;
+    private int firstIndex;
+    private int lastIndex;
+    private boolean held;
+    private boolean askedBack;
+    private String ended;
+    private long outboxId;
+    private long reportedAt;
+    private long changedAt;
+    private long toldAt;
+
+    @SuppressWarnings("NullAway.Init")
+    protected DeliveryReport() {}
+
+    /**
+     * The receiver's copy.
+     *
+     * @param outboxId the receipt with which the pieces came in, or 0
+     */
+    DeliveryReport(String id, Subject subject, long outboxId, long now) {
+        this.id = id;
+        this.kind = subject.kind().name();
+        this.sender = subject.sender();
+        this.receiver = subject.receiver();
+        this.ref = subject.pieces().ref();
+        this.firstIndex = subject.pieces().span().first();
+        this.lastIndex = subject.pieces().span().last();
+        this.held = subject.held();
+        this.ended = "";
+        this.outboxId = outboxId;
+        this.reportedAt = now;
+        this.changedAt = now;
+    }
+
+    /** The copy for the sender's database. */
+    DeliveryReport forSender(long now) {
+        DeliveryReport copy = new DeliveryReport(id, subject(), 0, reportedAt);
+        copy.byUs = true;
+        copy.toldAt = now;
+        return copy;
+    }
+
+    /** Takes over what only the other side can know: that the sender wants the pieces back, or how the case ended at the receiver. */
+    void learn(DeliveryReport others) {
+        askedBack = askedBack || others.askedBack;
+        ended = ended.isEmpty() ? others.ended : ended;
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Whether this organisation is the sender; otherwise it is the receiver. */
+    boolean isByUs() {
+        return byUs;
+    }
+
+    Subject subject() {
+        return new Subject(
+                Kind.valueOf(kind),
+                sender,
+                receiver,
+                new Pieces.Stretch(ref, new Run.Span(firstIndex, lastIndex)),
+                held);
+    }
+
+    /** Party id of the other side. */
+    String partner() {
+        return byUs ? receiver : sender;
+    }
+
+    boolean isAskedBack() {
+        return askedBack;
+    }
+
+    /** Name of the {@link DeliveryState} in which the case ended, or "" while it is open. */
+    String ended() {
+        return ended;
+    }
+
+    long outboxId() {
+        return outboxId;
+    }
+
+    /** Milliseconds since 1970, UTC. */
+    long reportedAt() {
+        return reportedAt;
+    }
+
+    void decided(long outboxRow) {
+        outboxId = outboxRow;
+    }
+
+    void askBack(long now) {
+        askedBack = true;
+        changed(now);
+    }
+
+    void end(DeliveryState state, long now) {
+        ended = state.name();
+        changed(now);
+    }
+
+    /** The time must be later than the last delivery to the other side, even within the same millisecond, or the change would not be sent. */
+    private void changed(long now) {
+        changedAt = Math.max(now, Math.max(changedAt, toldAt) + 1);
+    }
+
+    long changedAt() {
+        return changedAt;
+    }
+
+    /** The other side has every change up to this time. */
+    void told(long upTo) {
+        toldAt = Math.max(toldAt, upTo);
+    }
+}

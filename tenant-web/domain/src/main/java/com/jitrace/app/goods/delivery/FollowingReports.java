@@ -1,0 +1,135 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Determines where reported pieces are according to the record, and what a user can decide about them; in the caller's transaction. */
+@ApplicationScoped
+class FollowingReports {
+    private final ReadModel model;
+
+    @Inject
+    FollowingReports(ReadModel model) {
+        this.model = model;
+    }
+
+    /** Closes the reports whose pieces are all settled; true if there were any. */
+    boolean endWhatEnded(Session session, long now) {
+        boolean any = false;
+        for (DeliveryReport report : new DeliveryReports(session).open()) {
+            List<DeliveryState> states = runs(session, report).stream()
+                    .map(run -> DeliveryState.of(report.subject(), run.state()))
+                    .toList();
+            if (states.stream().noneMatch(DeliveryState::isOpen)) {
+                report.end(
+                        states.stream()
+                                .filter(state -> state != DeliveryState.WRITTEN_OFF)
+                                .findFirst()
+                                .orElse(DeliveryState.WRITTEN_OFF),
+                        now);
+                any = true;
+            }
+        }
+        return any;
+    }
+
+    private List<Run> runs(Session session, DeliveryReport report) {
+        Pieces.Stretch pieces = report.subject().pieces();
+        int first = pieces.span().first();
+        int last = pieces.span().last();
+        return Run.within(model.runs(session, pieces.ref(), first, last), first, last);
+    }
+
+    /** Neighbouring pieces in the same state and unit. */
+    private record Spot(Run.Span span, DeliveryState state, String unit) {}
+
+    private List<Spot> spots(Session session, DeliveryReport report) {
+        List<Spot> spots = new ArrayList<>();
+        for (Run run : runs(session, report)) {
+            DeliveryState now = DeliveryState.of(report.subject(), run.state());
+            DeliveryState state = report.ended().isEmpty() || now == DeliveryState.WRITTEN_OFF
+                    ? now
+                    : DeliveryState.valueOf(report.ended());
+            Spot next = new Spot(run.span(), state, run.state().unit());
+            int last = spots.size() - 1;
+            if (last >= 0
+                    && spots.get(last).state() == state
+                    && spots.get(last).unit().equals(next.unit())) {
+                int first = spots.get(last).span().first();
+                spots.set(last, new Spot(new Run.Span(first, run.last()), state, next.unit()));
+            } else {
+                spots.add(next);
+            }
+        }
+        return spots;
+    }
+
+    /** The pieces of a report, grouped by their present state. */
+    List<ReportedPieces> lines(Session session, SignedIn who, DeliveryReport report) {
+        boolean recording = isOnItsWay(session, report.outboxId());
+        return spots(session, report).stream()
+                .map(spot -> new ReportedPieces(
+                        report.id(),
+                        report.subject().kind().name(),
+                        report.isByUs(),
+                        report.partner(),
+                        report.subject().pieces().ref(),
+                        spot.span().first(),
+                        spot.span().last(),
+                        spot.unit(),
+                        spot.state(),
+                        report.isAskedBack(),
+                        recording,
+                        recording || !report.ended().isEmpty()
+                                ? Set.of()
+                                : decisions(session, who, report, spot.state()),
+                        report.reportedAt()))
+                .toList();
+    }
+
+    private static boolean isOnItsWay(Session session, long outboxId) {
+        OutboxRow row = outboxId == 0 ? null : session.find(OutboxRow.class, outboxId);
+        return row != null && (row.state() == OutboxRow.State.WAITING || row.state() == OutboxRow.State.SUBMITTED);
+    }
+
+    private Set<DeliveryDecision> decisions(Session session, SignedIn who, DeliveryReport report, DeliveryState state) {
+        if (!who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER) && !who.has(Role.DISTRIBUTOR)) {
+            return Set.of();
+        }
+        Set<DeliveryDecision> all = DeliveryDecision.of(report.subject(), state, report.isByUs(), report.isAskedBack());
+        boolean own = model.batch(session, report.subject().pieces().ref()).isPresent();
+        // writing off is final: in the brand only an administrator may do it, a partner needs the brand's authorisation
+        if (!(own ? who.has(Role.BRAND_ADMIN) : mayWriteOff(session, report))) {
+            all.remove(DeliveryDecision.WRITE_OFF);
+        }
+        return all;
+    }
+
+    private boolean mayWriteOff(Session session, DeliveryReport report) {
+        String self =
+                report.isByUs() ? report.subject().sender() : report.subject().receiver();
+        String act = DeliveryDecision.writeOffAct(report.subject());
+        return model.authorisations(session).stream()
+                .anyMatch(auth -> auth.toParty().equals(self)
+                        && !auth.revoked()
+                        && auth.acts().contains(act));
+    }
+
+    /** The pieces of a report for which this decision is possible now. */
+    Pieces open(Session session, SignedIn who, DeliveryReport report, DeliveryDecision decision) {
+        return Pieces.of(lines(session, who, report).stream()
+                .filter(line -> line.decisions().contains(decision))
+                .map(line -> new Pieces.Stretch(line.ref(), new Run.Span(line.first(), line.last())))
+                .toList());
+    }
+}

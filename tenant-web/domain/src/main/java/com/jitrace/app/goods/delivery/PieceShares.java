@@ -1,0 +1,85 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** Groups pieces by the brand that issued them, as entries need them, and checks the authorisation. */
+@ApplicationScoped
+class PieceShares {
+    private final Organisations organisations;
+    private final VisibleCodes familiar;
+    private final ReadModel model;
+    private final Clock clock;
+
+    @Inject
+    PieceShares(Organisations organisations, VisibleCodes familiar, ReadModel model, Clock clock) {
+        this.organisations = organisations;
+        this.familiar = familiar;
+        this.model = model;
+        this.clock = clock;
+    }
+
+    /** One share for each brand; pieces of brands for which this organisation does not work are left out. */
+    List<BrandShare> of(OrganisationId self, Pieces pieces) {
+        Map<String, Pieces> byBrand = new TreeMap<>();
+        Map<String, Set<String>> products = new TreeMap<>();
+        for (String ref : pieces.refs()) {
+            Optional<IssuedItem> batch = familiar.locateFirst(self, ref);
+            batch.ifPresent(found -> {
+                String brand = found.brand().value();
+                Pieces some = pieces.and(Pieces.of(ref, 0, found.batchCount() - 1));
+                byBrand.merge(brand, some, Pieces::or);
+                products.computeIfAbsent(brand, b -> new HashSet<>()).add(found.productId());
+            });
+        }
+        List<BrandShare> shares = new ArrayList<>();
+        byBrand.forEach((brand, some) -> {
+            OrganisationId id = new OrganisationId(brand);
+            shares.add(new BrandShare(
+                    organisations.findParty(self, id).orElseThrow(),
+                    id.equals(self),
+                    new Goods.Loose(some.items()),
+                    Set.copyOf(products.getOrDefault(brand, Set.of())),
+                    some.count()));
+        });
+        return shares;
+    }
+
+    /** Whether a valid authorisation covers this act; a brand needs none for its own goods. */
+    boolean mayRecord(Session session, BrandShare share, String act, Optional<PlaceInput> where) {
+        if (share.own()) {
+            return true;
+        }
+        long now = clock.millis();
+        String region = where.map(PlaceInput::region).orElse("");
+        return model.authorisations(session).stream()
+                .filter(auth -> auth.toParty().equals(share.party().id()))
+                .anyMatch(auth -> isInForce(auth, now)
+                        && auth.acts().contains(act)
+                        && share.products().stream().allMatch(auth::covers)
+                        && auth.coversRegion(region));
+    }
+
+    private static boolean isInForce(CertifiedAuthorisation auth, long now) {
+        return !auth.revoked() && auth.from() <= now && now <= auth.until();
+    }
+}

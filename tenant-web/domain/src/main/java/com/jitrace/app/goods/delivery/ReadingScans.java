@@ -1,0 +1,95 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/**
+ * Resolves what was scanned or typed at a delivery: a code or link, a unit by its label or id, or items of a batch counted from 0, like {@code 7F3KQ
+ * 4-9}. Texts that name goods outside this organisation's view give the same empty result as codes that do not exist.
+ */
+@ApplicationScoped
+class ReadingScans {
+    private static final Pattern STRETCH = Pattern.compile("([0-9A-Z]{5})[ /]+([0-9]{1,8})(?:-([0-9]{1,8}))?");
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final VisibleCodes familiar;
+    private final UnitLabels labels;
+
+    @Inject
+    ReadingScans(Databases databases, Organisations organisations, VisibleCodes familiar, UnitLabels labels) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.familiar = familiar;
+        this.labels = labels;
+    }
+
+    List<DeliveryComparison.Scan> read(OrganisationId self, List<String> typed) {
+        List<String> there = typed.stream().filter(text -> !text.isBlank()).toList();
+        Map<String, Code> codes = there.stream()
+                .distinct()
+                .filter(text -> LabelText.code(text).isPresent())
+                .collect(Collectors.toMap(
+                        text -> text, text -> LabelText.code(text).orElseThrow()));
+        Map<Code, IssuedItem> located = familiar.locate(self, codes.values());
+        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+        return there.stream()
+                .map(text -> {
+                    Code code = codes.get(text);
+                    IssuedItem item = code == null ? null : located.get(code);
+                    Pieces pieces = item != null
+                            ? Pieces.of(item.ref(), item.index(), item.index())
+                            : code != null ? Pieces.NONE : named(self, text, own);
+                    return new DeliveryComparison.Scan(text, pieces);
+                })
+                .toList();
+    }
+
+    private Pieces named(OrganisationId self, String text, Set<String> own) {
+        Matcher stretch = STRETCH.matcher(text.trim().toUpperCase(java.util.Locale.ROOT));
+        return stretch.matches() ? stretch(self, stretch) : databases.of(self, session -> unit(session, text, own));
+    }
+
+    private Pieces stretch(OrganisationId self, Matcher named) {
+        int first = Integer.parseInt(named.group(2));
+        int last = named.group(3) == null ? first : Integer.parseInt(named.group(3));
+        Optional<IssuedItem> batch = familiar.locateFirst(self, named.group(1));
+        return batch.isEmpty() || last < first || last >= batch.get().batchCount()
+                ? Pieces.NONE
+                : Pieces.of(named.group(1), first, last);
+    }
+
+    private Pieces unit(Session session, String text, Set<String> own) {
+        return labels.unit(session, text)
+                .flatMap(id -> new Units(session).find(id))
+                .filter(unit -> UnitLabels.concerns(session, unit, own))
+                .map(unit -> Pieces.of(new Units(session)
+                        .contents(unit.id()).stream()
+                                .map(row -> new Pieces.Stretch(
+                                        row.ref(),
+                                        new Run.Span(
+                                                row.run().first(), row.run().last())))
+                                .toList()))
+                .orElse(Pieces.NONE);
+    }
+}

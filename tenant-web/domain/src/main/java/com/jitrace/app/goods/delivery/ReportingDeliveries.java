@@ -1,0 +1,130 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Creates the reports of damaged and missing pieces, each for the sender of the pieces. */
+@ApplicationScoped
+class ReportingDeliveries {
+    /**
+     * What the receiver reports.
+     *
+     * @param comingIn pieces that the receiver now holds according to the record, because they were in a received unit
+     */
+    record Said(Pieces damaged, Pieces missing, Pieces comingIn) {}
+
+    /** The subjects of the reports; pieces that were not shipped to this organisation become troubles. */
+    record Subjects(List<DeliveryReport.Subject> all, List<Recorded.Trouble> troubles) {}
+
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final RandomGenerator chance;
+
+    @Inject
+    ReportingDeliveries(Organisations organisations, ReadModel model, RandomGenerator chance) {
+        this.organisations = organisations;
+        this.model = model;
+        this.chance = chance;
+    }
+
+    /** The parties as which this organisation receives goods. */
+    Set<String> own(OrganisationId self) {
+        return organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+    }
+
+    Subjects subjects(Session session, Set<String> own, Said said) {
+        List<DeliveryReport.Subject> all = new ArrayList<>();
+        List<Recorded.Trouble> troubles = new ArrayList<>();
+        DeliveryReports known = new DeliveryReports(session);
+        Pieces damaged = said.damaged().without(known.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
+        Pieces missing = said.missing().without(known.reported(DeliveryReport.Kind.MISSING, said.missing()));
+        Pieces here = said.comingIn().or(inHand(session, own, missing));
+        add(session, own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, troubles);
+        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, troubles);
+        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, troubles);
+        return new Subjects(all, troubles);
+    }
+
+    private record Group(DeliveryReport.Kind kind, Pieces pieces, boolean held) {}
+
+    private void add(
+            Session session,
+            Set<String> own,
+            Group group,
+            List<DeliveryReport.Subject> all,
+            List<Recorded.Trouble> troubles) {
+        for (Pieces.Stretch stretch : group.pieces().stretches()) {
+            List<DeliveryReports.Shipment> shipments = isOurs(session, own, stretch)
+                    ? new DeliveryReports(session)
+                            .shipments(stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.author()))
+                    : List.of();
+            int sent = shipments.stream()
+                    .mapToInt(shipment -> shipment.pieces().count())
+                    .sum();
+            if (sent < stretch.count()) {
+                troubles.add(new Recorded.Trouble(stretch.ref(), "delivery.not-sent"));
+            }
+            shipments.forEach(shipment -> all.add(new DeliveryReport.Subject(
+                    group.kind(),
+                    shipment.entry().author(),
+                    shipment.entry().toParty(),
+                    shipment.pieces(),
+                    group.held())));
+        }
+    }
+
+    /** Whether this organisation holds every piece or is its addressee. */
+    private boolean isOurs(Session session, Set<String> own, Pieces.Stretch stretch) {
+        Run.Span span = stretch.span();
+        return Run.within(model.runs(session, stretch.ref(), span.first(), span.last()), span.first(), span.last())
+                .stream()
+                .map(Run::state)
+                .allMatch(state -> own.contains(state.addressee()) || isInHand(own, state));
+    }
+
+    private static boolean isInHand(Set<String> own, ItemState state) {
+        return own.contains(state.custodian())
+                && state.addressee().isEmpty()
+                && state.status().equals(ItemState.RELEASED);
+    }
+
+    private Pieces inHand(Session session, Set<String> own, Pieces pieces) {
+        return Pieces.of(pieces.stretches().stream()
+                        .flatMap(one -> model
+                                .runs(
+                                        session,
+                                        one.ref(),
+                                        one.span().first(),
+                                        one.span().last())
+                                .stream()
+                                .filter(run -> isInHand(own, run.state()))
+                                .map(run -> new Pieces.Stretch(one.ref(), run.span())))
+                        .toList())
+                .and(pieces);
+    }
+
+    /**
+     * Stores the reports; {@link TellingPartners} copies them to the senders.
+     *
+     * @param receipt row of the outbox with which the pieces come in, or 0
+     */
+    void keep(Session session, Subjects subjects, long receipt, long now) {
+        subjects.all()
+                .forEach(subject -> session.persist(
+                        new DeliveryReport(OrganisationId.random(chance).value(), subject, receipt, now)));
+    }
+}

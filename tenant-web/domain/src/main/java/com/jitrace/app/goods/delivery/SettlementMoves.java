@@ -1,0 +1,222 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.Destroy;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** Determines the entries that carry out a decision about reported pieces. */
+@ApplicationScoped
+class SettlementMoves {
+    private static final String CORRECT = "correct";
+
+    /** Safety margin before the chain's time limit for corrections, for the way to the chain. */
+    private static final long ON_THE_WAY_MILLIS = 600_000;
+
+    /**
+     * One entry.
+     *
+     * @param act the act that the authorisation must allow
+     * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
+     */
+    record Move(BrandShare share, String act, long until, Recording.Kind kind) {}
+
+    /** Goods for one entry: loose pieces, or a unit. */
+    private record Parcel(Pieces pieces, String unit, Optional<ItemEvent> shipped, DeliveryState state) {}
+
+    private final Databases databases;
+    private final ReadModel model;
+    private final SelectionResolver gathering;
+    private final PieceShares shares;
+    private final Recording recording;
+
+    @Inject
+    SettlementMoves(
+            Databases databases,
+            ReadModel model,
+            SelectionResolver gathering,
+            PieceShares shares,
+            Recording recording) {
+        this.databases = databases;
+        this.model = model;
+        this.gathering = gathering;
+        this.shares = shares;
+        this.recording = recording;
+    }
+
+    /** The entries for a decision; none when the decision only informs the other side. */
+    List<Move> plan(OrganisationId self, DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
+        if (decision == DeliveryDecision.ASK_BACK || decision == DeliveryDecision.KEEP) {
+            return List.of();
+        }
+        List<Parcel> parcels = databases.of(self, session -> parcels(session, report, pieces, decision));
+        List<Move> moves = new ArrayList<>();
+        for (Parcel parcel : parcels) {
+            List<BrandShare> named = parcel.unit().isEmpty()
+                    ? shares.of(self, parcel.pieces())
+                    : gathering
+                            .gather(self, new Selection.OfUnit(parcel.unit()))
+                            .shares();
+            named.forEach(share -> moves.add(move(share, parcel, report, decision)));
+        }
+        return moves;
+    }
+
+    private static Move move(BrandShare share, Parcel parcel, DeliveryReport report, DeliveryDecision decision) {
+        String sender = report.subject().sender();
+        if (decision == DeliveryDecision.WRITE_OFF) {
+            boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
+            return always(
+                    share,
+                    DeliveryDecision.writeOffAct(report.subject()),
+                    (goods, details) -> List.of(missing ? new Cancel(goods, details) : new Destroy(goods, details)));
+        } else if (parcel.shipped().isPresent()) {
+            ItemEvent entry = parcel.shipped().get();
+            return new Move(
+                    share,
+                    CORRECT,
+                    entry.blockTime() + Limits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
+                    (one, details) -> List.of(new Correct(one.goods(), EntryName.parse(entry.entry()), details)));
+        } else if (decision == DeliveryDecision.TAKE_BACK) {
+            return always(share, "receive", (goods, details) -> List.of(new Receive(goods, details)));
+        }
+        return parcel.state() == DeliveryState.ON_THE_WAY
+                // the pieces never left the sender, so the record is completed with a receipt and a return shipment
+                ? always(
+                        share,
+                        "receive",
+                        (goods, details) -> List.of(new Receive(goods, details), new Ship(goods, sender, details)))
+                : always(share, "ship", (goods, details) -> List.of(new Ship(goods, sender, details)));
+    }
+
+    private interface Statements {
+        List<Statement> of(Goods goods, Details details);
+    }
+
+    private static Move always(BrandShare share, String act, Statements statements) {
+        return new Move(share, act, Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
+    }
+
+    private List<Parcel> parcels(Session session, DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
+        Map<String, Parcel> parcels = new TreeMap<>();
+        for (Pieces.Stretch stretch : pieces.stretches()) {
+            for (Run run : model.runs(
+                    session,
+                    stretch.ref(),
+                    stretch.span().first(),
+                    stretch.span().last())) {
+                DeliveryState state = DeliveryState.of(report.subject(), run.state());
+                Pieces here = Pieces.of(List.of(new Pieces.Stretch(stretch.ref(), run.span())))
+                        .and(pieces);
+                if (decision == DeliveryDecision.TAKE_BACK && state == DeliveryState.ON_THE_WAY) {
+                    here.stretches()
+                            .forEach(one -> new DeliveryReports(session)
+                                    .shipments(
+                                            one,
+                                            entry -> entry.toParty()
+                                                    .equals(report.subject().receiver()))
+                                    .forEach(sent -> join(
+                                            parcels,
+                                            sent.entry().entry(),
+                                            new Parcel(
+                                                    Pieces.of(List.of(sent.pieces())),
+                                                    sent.entry().viaUnit(),
+                                                    Optional.of(sent.entry()),
+                                                    state))));
+                } else {
+                    boolean asUnit = decision != DeliveryDecision.WRITE_OFF && state != DeliveryState.AT_RECEIVER;
+                    String unit = asUnit ? outermost(session, run.state()) : "";
+                    join(parcels, state + unit, new Parcel(here, unit, Optional.empty(), state));
+                }
+            }
+        }
+        return List.copyOf(parcels.values());
+    }
+
+    private static void join(Map<String, Parcel> parcels, String key, Parcel parcel) {
+        parcels.merge(
+                key,
+                parcel,
+                (one, more) -> new Parcel(one.pieces().or(more.pieces()), one.unit(), one.shipped(), one.state()));
+    }
+
+    private static String outermost(Session session, ItemState state) {
+        List<PackedUnit> around = new Units(session).around(state.unit());
+        return around.isEmpty() ? "" : around.get(around.size() - 1).id();
+    }
+
+    /** Whether a shipment is corrected. When it is too late for that, only the receiver can return the goods. */
+    static boolean areCorrections(List<Move> moves) {
+        return moves.stream().anyMatch(move -> move.act().equals(CORRECT));
+    }
+
+    /** Whether the validators will accept all entries, as far as this organisation knows. */
+    boolean areAllowed(Session session, List<Move> moves, Optional<PlaceInput> where, long now) {
+        return moves.stream()
+                .allMatch(move -> now < move.until()
+                        && shares.mayRecord(session, move.share(), move.act(), place(session, move.share(), where)));
+    }
+
+    Recorded write(Session session, SignedIn who, List<Move> moves, Optional<PlaceInput> where) {
+        List<Long> rows = new ArrayList<>();
+        int items = 0;
+        for (Move move : moves) {
+            Recorded recorded = recording.write(
+                    session,
+                    who,
+                    recording.now(move.act(), place(session, move.share(), where)),
+                    List.of(move.share()),
+                    move.kind());
+            if (!(recorded instanceof Recorded.Waiting waiting)) {
+                return recorded;
+            }
+            rows.addAll(waiting.outboxIds());
+            items += waiting.items();
+        }
+        return new Recorded.Waiting(rows, items);
+    }
+
+    /** A partner's entry needs a place; the default is the region where the partner last received goods. */
+    private static Optional<PlaceInput> place(Session session, BrandShare share, Optional<PlaceInput> where) {
+        return where.isPresent() || share.own()
+                ? where
+                : session.createQuery(
+                                "select e.region from ItemEvent e where e.author = :party and e.act = 'receive'"
+                                        + " and e.region <> '' order by e.id.leafIndex desc",
+                                String.class)
+                        .setParameter("party", share.party().id())
+                        .setMaxResults(1)
+                        .uniqueResultOptional()
+                        .flatMap(region -> PlaceInput.read(region, ""));
+    }
+}

@@ -1,0 +1,149 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Closes reports of missing and damaged pieces: each side sees where the pieces are and gets the decisions that are open to it. A decision becomes
+ * an entry when the record must change, and a request to the other side when only that side can act.
+ */
+@ApplicationScoped
+public class SettlingDeliveries {
+    /** Key of the text for an unknown report. */
+    public static final String UNKNOWN = "delivery.unknown-report";
+
+    public sealed interface Settlement permits Settled, NotSettled {}
+
+    /**
+     * Decided.
+     *
+     * @param outboxIds rows in the organisation's outbox; none when the other side was asked, or the record does not change
+     * @param done the decision carried out; {@link DeliveryDecision#ASK_BACK} also when it was too late to correct a shipment
+     */
+    public record Settled(List<Long> outboxIds, DeliveryDecision done, int items) implements Settlement {
+        public Settled {
+            outboxIds = List.copyOf(outboxIds);
+        }
+    }
+
+    /**
+     * Nothing was decided.
+     *
+     * @param code key of the text that says what to do
+     */
+    public record NotSettled(String code) implements Settlement {}
+
+    private final Databases databases;
+    private final FollowingReports following;
+    private final SettlementMoves moves;
+    private final TellingPartners partners;
+    private final CurrentUser user;
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    SettlingDeliveries(
+            Databases databases,
+            FollowingReports following,
+            SettlementMoves moves,
+            TellingPartners partners,
+            CurrentUser user) {
+        this.databases = databases;
+        this.following = following;
+        this.moves = moves;
+        this.partners = partners;
+        this.user = user;
+    }
+
+    /** Reports about deliveries that this organisation sent or received: first the open ones, then the most recently closed. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<ReportedPieces> all() {
+        return lines(user.required(), true);
+    }
+
+    /** The open reports. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<ReportedPieces> newest() {
+        return lines(user.required(), false);
+    }
+
+    private List<ReportedPieces> lines(SignedIn who, boolean withEnded) {
+        OrganisationId self = who.organisation();
+        boolean ended = databases.of(self, session -> following.endWhatEnded(session, clock.millis()));
+        if (ended) {
+            partners.tell(self);
+        }
+        return databases.of(self, session -> {
+            DeliveryReports reports = new DeliveryReports(session);
+            return Stream.concat(reports.open().stream(), withEnded ? reports.ended().stream() : Stream.of())
+                    .flatMap(report -> following.lines(session, who, report).stream())
+                    .toList();
+        });
+    }
+
+    /**
+     * Applies a decision to every piece of a report for which it is possible.
+     *
+     * @param where the place; by default the region where this organisation last received goods
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Settlement settle(String id, DeliveryDecision decision, Optional<PlaceInput> where) {
+        SignedIn who = user.required();
+        OrganisationId self = who.organisation();
+        Optional<DeliveryReport> found = databases.of(self, session -> new DeliveryReports(session).find(id));
+        if (found.isEmpty()) {
+            return new NotSettled(UNKNOWN);
+        }
+        Pieces pieces = databases.of(self, session -> following.open(session, who, found.get(), decision));
+        if (pieces.isEmpty()) {
+            return new NotSettled("delivery.not-now");
+        }
+        List<SettlementMoves.Move> planned = moves.plan(self, found.get(), pieces, decision);
+        Settlement outcome =
+                databases.of(self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
+        partners.tell(self);
+        return outcome;
+    }
+
+    private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}
+
+    private Settlement settle(Session session, SignedIn who, Choice choice, List<SettlementMoves.Move> planned) {
+        DeliveryReport report = new DeliveryReports(session).find(choice.id()).orElseThrow();
+        int items = choice.pieces().count();
+        if (choice.decision() == DeliveryDecision.KEEP) {
+            boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
+            report.end(missing ? DeliveryState.TURNED_UP : DeliveryState.GOOD_AFTER_ALL, clock.millis());
+            return new Settled(List.of(), choice.decision(), items);
+        }
+        boolean allowed = moves.areAllowed(session, planned, choice.where(), clock.millis());
+        if (choice.decision() == DeliveryDecision.ASK_BACK || !allowed && SettlementMoves.areCorrections(planned)) {
+            report.askBack(clock.millis());
+            return new Settled(List.of(), DeliveryDecision.ASK_BACK, items);
+        } else if (!allowed) {
+            return new NotSettled("capture.not-authorised");
+        }
+        Recorded recorded = moves.write(session, who, planned, choice.where());
+        if (recorded instanceof Recorded.NotRecorded not) {
+            return new NotSettled(not.troubles().get(0).code());
+        }
+        List<Long> rows = ((Recorded.Waiting) recorded).outboxIds();
+        report.decided(rows.stream().reduce(0L, Math::max));
+        return new Settled(rows, choice.decision(), items);
+    }
+}

@@ -1,0 +1,267 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.CheckingGoods;
+import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Checks whether the well-formed rows of a file can be recorded, by the same rules as single records but in few queries for many rows. */
+@ApplicationScoped
+class CheckingRows {
+    /** Most rows whose items are joined in one entry; their items may all be apart. */
+    static final int ROWS_PER_ENTRY = 4_000;
+
+    /** The brand, product and place for which a row needs an authorisation. */
+    private record Need(OrganisationId brand, String product, Optional<PlaceInput> where) {}
+
+    private final Organisations organisations;
+    private final SelectionResolver gathering;
+    private final CheckingGoods checking;
+
+    @Inject
+    CheckingRows(Organisations organisations, SelectionResolver gathering, CheckingGoods checking) {
+        this.organisations = organisations;
+        this.gathering = gathering;
+        this.checking = checking;
+    }
+
+    /** The result without the rows that would be refused, and with the reasons as faults. */
+    ImportCheck.Result check(SignedIn who, String act, ImportFile file, ImportCheck.Result read) {
+        Map<Integer, Recorded.Trouble> troubles = new TreeMap<>();
+        Map<String, ImportCheck.Good> units = new HashMap<>();
+        List<ImportCheck.Good> items = new ArrayList<>();
+        Set<String> made = act.equals("pack")
+                ? read.good().stream().map(ImportCheck.Good::other).collect(Collectors.toSet())
+                : new HashSet<>();
+        for (ImportCheck.Good row : read.good()) {
+            if (row.named().item().isPresent()) {
+                items.add(row);
+            } else {
+                units.put(row.named().unit(), row);
+            }
+        }
+        if (checking.isForGate(who.organisation(), act, shares(who, items))) {
+            return read; // the commit reports it
+        }
+        unauthorised(who, act, items, troubles);
+        hindered(
+                who,
+                act,
+                items.stream().filter(row -> !troubles.containsKey(row.row())).toList(),
+                troubles);
+        Map<String, BrandShare> known = gathering.units(who.organisation(), units.keySet(), trouble -> {
+            if (!made.contains(trouble.subject())) {
+                put(troubles, units.get(trouble.subject()), trouble);
+            }
+        });
+        if (act.equals("sell")) {
+            known.replaceAll((name, share) -> gathering.opened(who.organisation(), share));
+            soldTwice(who, items, known).forEach(trouble -> put(troubles, units.get(trouble.subject()), trouble));
+        }
+        known.forEach((name, share) ->
+                checking.troubles(who, CheckingGoods.Step.of(act, whereOf(units, name), List.of(share))).stream()
+                        .findFirst()
+                        .ifPresent(trouble -> put(troubles, units.get(name), trouble)));
+        Map<Integer, RowFault> faults = new TreeMap<>();
+        troubles.forEach((row, trouble) -> faults.put(row, fault(file, row, cause(file, trouble), trouble)));
+        if (act.equals("pack")) {
+            targets(who, read.good(), known, troubles);
+            troubles.forEach(
+                    (row, trouble) -> faults.putIfAbsent(row, fault(file, row, ImportFile.Field.INTO, trouble)));
+        }
+        return result(read, faults);
+    }
+
+    /** The units that other rows sell a part of, or that one entry cannot name. */
+    private List<Recorded.Trouble> soldTwice(
+            SignedIn who, List<ImportCheck.Good> items, Map<String, BrandShare> units) {
+        List<Recorded.Trouble> troubles = new ArrayList<>();
+        Pieces sold = Pieces.ofItems(shares(who, items).stream()
+                .flatMap(share -> share.items().stream())
+                .toList());
+        for (Map.Entry<String, BrandShare> unit : units.entrySet()) {
+            Pieces inside = Pieces.ofItems(unit.getValue().items());
+            if (inside.isEmpty() || !sold.and(inside).isEmpty()) {
+                troubles.add(new Recorded.Trouble(
+                        unit.getKey(), inside.isEmpty() ? "capture.too-much" : "capture.unit-twice"));
+            } else {
+                sold = sold.or(inside);
+            }
+        }
+        return troubles;
+    }
+
+    /** The labels of the units out of which these rows ship or sell only some items. */
+    List<String> opened(SignedIn who, String act, List<ImportCheck.Good> rows) {
+        return act.equals("ship") || act.equals("sell")
+                ? checking.torn(who.organisation(), shares(who, rows)).stream()
+                        .map(one -> one.goods().unit())
+                        .distinct()
+                        .toList()
+                : List.of();
+    }
+
+    /** An unknown SSCC creates a new unit; an existing unit must be able to take contents. */
+    private void targets(
+            SignedIn who,
+            List<ImportCheck.Good> rows,
+            Map<String, BrandShare> units,
+            Map<Integer, Recorded.Trouble> troubles) {
+        Map<String, List<ImportCheck.Good>> byTarget =
+                rows.stream().collect(Collectors.groupingBy(ImportCheck.Good::other));
+        byTarget.forEach((named, into) -> {
+            Optional<String> unit = gathering.unit(who.organisation(), named);
+            Optional<Recorded.Trouble> trouble =
+                    unit.isEmpty() && Sscc.read(named).isEmpty()
+                            ? Optional.of(new Recorded.Trouble(named, "capture.unknown-unit"))
+                            : unit.flatMap(id -> contents(who, into.get(0), units)
+                                    .flatMap(share -> checking.intoUnit(who.organisation(), share, id)));
+            trouble.ifPresent(wrong -> into.forEach(row -> put(troubles, row, wrong)));
+        });
+    }
+
+    private Optional<BrandShare> contents(SignedIn who, ImportCheck.Good row, Map<String, BrandShare> units) {
+        return row.named()
+                .item()
+                .flatMap(item -> share(who, item.brand(), List.of(item)))
+                .or(() -> Optional.ofNullable(units.get(row.named().unit())));
+    }
+
+    private static Optional<PlaceInput> whereOf(Map<String, ImportCheck.Good> units, String name) {
+        return Optional.ofNullable(units.get(name)).flatMap(ImportCheck.Good::where);
+    }
+
+    private static void put(
+            Map<Integer, Recorded.Trouble> troubles, ImportCheck.@Nullable Good row, Recorded.Trouble trouble) {
+        if (row != null) {
+            troubles.putIfAbsent(row.row(), trouble);
+        }
+    }
+
+    private void unauthorised(
+            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Recorded.Trouble> troubles) {
+        Map<Need, Optional<Recorded.Trouble>> judged = new HashMap<>();
+        for (ImportCheck.Good row : rows) {
+            IssuedItem item = row.named().item().orElseThrow();
+            Need need = new Need(item.brand(), item.productId(), row.where());
+            judged.computeIfAbsent(need, n -> refusal(who, act, n, item))
+                    .ifPresent(trouble -> troubles.put(row.row(), trouble));
+        }
+    }
+
+    private Optional<Recorded.Trouble> refusal(SignedIn who, String act, Need need, IssuedItem item) {
+        return share(who, item.brand(), List.of(item))
+                .map(share -> checking.refusal(who.organisation(), act, need.where(), share))
+                .orElse(Optional.of(new Recorded.Trouble("", "capture.not-a-partner")));
+    }
+
+    private void hindered(
+            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Recorded.Trouble> troubles) {
+        Map<String, Integer> byItem = new HashMap<>();
+        for (ImportCheck.Good row : rows) {
+            IssuedItem item = row.named().item().orElseThrow();
+            byItem.put(item.ref() + "/" + item.index(), row.row());
+        }
+        for (Hindrance one : checking.piecewise(who.organisation(), act, shares(who, rows))) {
+            for (int index = one.goods().first(); index <= one.goods().last(); index++) {
+                Integer row = byItem.get(one.goods().ref() + "/" + index);
+                if (row != null) {
+                    troubles.putIfAbsent(row, one.trouble());
+                }
+            }
+        }
+    }
+
+    /** The items of the rows by brand, in portions of a size that one entry can name. */
+    private List<BrandShare> shares(SignedIn who, List<ImportCheck.Good> rows) {
+        Map<OrganisationId, List<IssuedItem>> byBrand = new HashMap<>();
+        rows.stream()
+                .flatMap(row -> row.named().item().stream())
+                .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
+                        .add(item));
+        List<BrandShare> shares = new ArrayList<>();
+        byBrand.forEach((brand, items) -> {
+            for (int from = 0; from < items.size(); from += ROWS_PER_ENTRY) {
+                share(who, brand, items.subList(from, Math.min(items.size(), from + ROWS_PER_ENTRY)))
+                        .ifPresent(shares::add);
+            }
+        });
+        return shares;
+    }
+
+    private Optional<BrandShare> share(SignedIn who, OrganisationId brand, List<IssuedItem> items) {
+        Optional<Party> party = organisations.findParty(who.organisation(), brand);
+        return party.map(signer -> new BrandShare(
+                signer,
+                brand.equals(who.organisation()),
+                new Goods.Loose(items(items)),
+                items.stream().map(IssuedItem::productId).collect(Collectors.toSet()),
+                items.size()));
+    }
+
+    static List<BatchItems> items(List<IssuedItem> items) {
+        Map<String, List<Integer>> indices = new TreeMap<>();
+        items.forEach(item ->
+                indices.computeIfAbsent(item.ref(), ref -> new ArrayList<>()).add(item.index()));
+        return indices.entrySet().stream()
+                .map(one -> new BatchItems(
+                        one.getKey(),
+                        Ranges.ofIndices(one.getValue().stream()
+                                .mapToInt(Integer::intValue)
+                                .toArray())))
+                .toList();
+    }
+
+    /** The cell that has to change. */
+    private static ImportFile.Field cause(ImportFile file, Recorded.Trouble trouble) {
+        if (trouble.region().isEmpty()) {
+            return ImportFile.Field.CODE;
+        }
+        return file.columns().containsKey(ImportFile.Field.REGION) ? ImportFile.Field.REGION : ImportFile.Field.CITY;
+    }
+
+    private static RowFault fault(ImportFile file, int row, ImportFile.Field field, Recorded.Trouble trouble) {
+        return new RowFault(
+                row,
+                file.column(field),
+                file.value(file.rows().get(row - 1), field),
+                RowFault.Kind.REFUSED,
+                "",
+                Optional.of(trouble));
+    }
+
+    private static ImportCheck.Result result(ImportCheck.Result read, Map<Integer, RowFault> refused) {
+        List<RowFault> faults = new ArrayList<>(read.faults());
+        faults.addAll(refused.values());
+        faults.sort(java.util.Comparator.comparingInt(RowFault::row));
+        return new ImportCheck.Result(
+                read.good().stream()
+                        .filter(row -> !refused.containsKey(row.row()))
+                        .toList(),
+                faults);
+    }
+}

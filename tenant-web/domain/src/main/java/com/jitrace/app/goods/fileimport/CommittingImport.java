@@ -1,0 +1,220 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Writes the good rows of an imported file into the outbox and marks the file as committed, in one transaction. */
+@ApplicationScoped
+public class CommittingImport {
+    /** Rows that become one entry for each brand: they share place, time and addressee. */
+    private record Group(Optional<PlaceInput> where, long at, String other) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final SelectionResolver gathering;
+    private final Recording recording;
+    private final Clock clock;
+
+    @Inject
+    private PackingRows packing;
+
+    @Inject
+    private UnitLabels labels;
+
+    @Inject
+    private Partners partners;
+
+    @Inject
+    CommittingImport(
+            Databases databases,
+            Organisations organisations,
+            SelectionResolver gathering,
+            Recording recording,
+            Clock clock) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.gathering = gathering;
+        this.recording = recording;
+        this.clock = clock;
+    }
+
+    /** The receipt of an earlier commit of the same file for the same act. */
+    Optional<ImportingMovements.Receipt> earlier(Session session, String key, boolean again) {
+        return session.createQuery("from MovementImport i where i.commitKey = :key", MovementImport.class)
+                .setParameter("key", key)
+                .uniqueResultOptional()
+                .map(row -> receipt(row, again));
+    }
+
+    static ImportingMovements.Receipt receipt(MovementImport row, boolean again) {
+        List<Integer> lines = row.leftOut().isEmpty()
+                ? List.of()
+                : row.leftOut().stream().map(row.file().table()::line).toList();
+        return new ImportingMovements.Receipt(
+                row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again, lines);
+    }
+
+    ImportingMovements.Outcome commit(
+            SignedIn who, MovementImport file, ImportCheck.Result checked, Consumer<Session> first) {
+        List<ImportCheck.Good> rows = checked.good();
+        List<String> named = rows.stream()
+                .map(row -> row.named().unit())
+                .filter(unit -> !unit.isEmpty())
+                .toList();
+        // the check has reported faulty units already
+        Map<String, BrandShare> units = gathering.units(who.organisation(), named, trouble -> {});
+        if (file.act().equals("sell")) {
+            units.replaceAll((name, share) -> gathering.opened(who.organisation(), share));
+        }
+        Map<OrganisationId, Party> parties = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
+        organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
+        Work work = new Work(who, rows, units, parties);
+        if (file.act().equals("ship") && !mayShip(work)) {
+            return new ImportingMovements.NotTaken("partners.not-for-shipping");
+        }
+        Map<String, List<String>> shipped = new HashMap<>();
+        ImportingMovements.Outcome outcome = databases.of(who.organisation(), session -> {
+            shipped.clear();
+            first.accept(session);
+            MovementImport row =
+                    session.find(MovementImport.class, file.id(), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
+            Optional<ImportingMovements.Receipt> earlier = earlier(session, row.commitKeyToBe(), true);
+            if (earlier.isPresent()) {
+                return earlier.get();
+            }
+            row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
+            return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work, shipped);
+        });
+        if (outcome instanceof ImportingMovements.Receipt) {
+            shipped.forEach((to, sent) -> labels.tell(who.organisation(), sent, to));
+        }
+        return outcome;
+    }
+
+    /**
+     * What is to be written.
+     *
+     * @param units the units among the rows, by their name in the file
+     * @param parties the party as which this organisation acts for each brand
+     */
+    record Work(
+            SignedIn who,
+            List<ImportCheck.Good> rows,
+            Map<String, BrandShare> units,
+            Map<OrganisationId, Party> parties) {
+        /** The items of some rows by brand, in portions of a size that one entry can name; rows that name units are skipped. */
+        List<BrandShare> items(List<ImportCheck.Good> some) {
+            Map<OrganisationId, List<IssuedItem>> byBrand = new LinkedHashMap<>();
+            some.stream()
+                    .flatMap(row -> row.named().item().stream())
+                    .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
+                            .add(item));
+            List<BrandShare> shares = new ArrayList<>();
+            byBrand.forEach((brand, items) -> {
+                for (int from = 0; from < items.size(); from += CheckingRows.ROWS_PER_ENTRY) {
+                    List<IssuedItem> portion =
+                            items.subList(from, Math.min(items.size(), from + CheckingRows.ROWS_PER_ENTRY));
+                    shares.add(new BrandShare(
+                            java.util.Objects.requireNonNull(parties.get(brand)),
+                            brand.equals(who.organisation()),
+                            new Goods.Loose(CheckingRows.items(portion)),
+                            portion.stream().map(IssuedItem::productId).collect(Collectors.toSet()),
+                            portion.size()));
+                }
+            });
+            return shares;
+        }
+
+        /** Items and units of some rows. */
+        List<BrandShare> shares(List<ImportCheck.Good> some) {
+            List<BrandShare> shares = new ArrayList<>(items(some));
+            some.stream()
+                    .flatMap(row -> Optional.ofNullable(units.get(row.named().unit())).stream())
+                    .forEach(shares::add);
+            return shares;
+        }
+    }
+
+    /** @param shipped gets the shipped units by addressee, which must learn their labels */
+    private ImportingMovements.Outcome write(
+            Session session, MovementImport row, Work work, Map<String, List<String>> shipped) {
+        Map<Group, List<ImportCheck.Good>> groups = work.rows().stream()
+                .collect(Collectors.groupingBy(
+                        good -> new Group(good.where(), good.at(), good.other()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        Recording.Entries entries = recording.begin(session, work.items(work.rows()));
+        for (Map.Entry<Group, List<ImportCheck.Good>> one : groups.entrySet()) {
+            Group group = one.getKey();
+            Optional<String> refused = recording.add(
+                    session,
+                    entries,
+                    new Recording.Act(row.act(), group.where(), group.at()),
+                    work.shares(one.getValue()),
+                    (share, details) -> {
+                        if (row.act().equals("ship") && share.goods() instanceof Goods.OfUnit unit) {
+                            shipped.computeIfAbsent(group.other(), to -> new ArrayList<>())
+                                    .add(unit.unit());
+                        }
+                        return List.of(movement(row.act(), share.goods(), group.other(), details));
+                    });
+            if (refused.isPresent()) {
+                return new ImportingMovements.NotTaken(refused.get());
+            }
+        }
+        Recorded.Waiting waiting = recording.send(session, work.who(), row.act(), entries);
+        row.committed(row.commitKeyToBe(), waiting.outboxIds(), waiting.items(), clock.millis());
+        return receipt(row, false);
+    }
+
+    private boolean mayShip(Work work) {
+        return work.rows().stream().collect(Collectors.groupingBy(ImportCheck.Good::other)).entrySet().stream()
+                .allMatch(to -> work.shares(to.getValue()).stream()
+                        .map(BrandShare::party)
+                        .distinct()
+                        .allMatch(from -> partners.mayShip(from, to.getKey())));
+    }
+
+    private static Movement movement(String act, Goods goods, String to, Details details) {
+        return switch (act) {
+            case "ship" -> new Ship(goods, to, details);
+            case "receive" -> new Receive(goods, details);
+            case "sell" -> new Sell(goods, details);
+            case "return" -> new Return(goods, details);
+            case "release" -> new Release(goods, Optional.empty(), details);
+            default -> throw new IllegalStateException("an act that no file can have: " + act);
+        };
+    }
+}

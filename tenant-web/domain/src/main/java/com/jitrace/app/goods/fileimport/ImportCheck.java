@@ -1,0 +1,230 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.fileimport.ImportFile.Field;
+import com.jitrace.app.goods.movement.EventTime;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.SelectedItems;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.table.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks every row of a file and names each faulty cell; writes nothing. */
+final class ImportCheck {
+    static final int CITY_CHARACTERS_MAX = 80;
+    private static final int SUGGESTED_CODES_MAX = 200;
+    private static final int SUGGESTED_PLACES_MAX = 100;
+
+    /** Acts that can name a case or pallet instead of an item. */
+    private static final Set<String> OF_UNITS = Set.of("ship", "receive", "sell", "pack");
+
+    /** The subject of a row: an item, or a unit by its SSCC or id. */
+    record Named(Optional<IssuedItem> item, String unit) {}
+
+    /**
+     * A row without fault.
+     *
+     * @param other the addressee of a shipment, the unit to pack into, or ""
+     */
+    record Good(int row, Named named, Optional<PlaceInput> where, long at, String other) {}
+
+    record Result(List<Good> good, List<RowFault> faults) {}
+
+    /** The partners that can get goods. */
+    interface PartnerTable {
+        /** Empty when none or several have the name. */
+        Optional<String> party(Named goods, String name);
+    }
+
+    /** The issued codes, and suggestions for mistyped ones. */
+    interface CodeTable {
+        Map<Code, IssuedItem> locate(List<Code> codes);
+
+        /** Issued codes that differ from the typed text by one typing error. */
+        List<Code> nearest(String mistyped);
+    }
+
+    private final ImportFile file;
+    private final String act;
+    private final long now;
+    private final CodeTable codes;
+    private final PartnerTable partners;
+    private final int timeOfDayColumn;
+    private final Map<TypedPlace, Optional<String>> regions = new HashMap<>();
+    private final Map<TypedPlace, String> suggestedPlaces = new HashMap<>();
+    private final Map<String, Integer> firstRow = new HashMap<>();
+    private final List<RowFault> faults = new ArrayList<>();
+    private int suggestedCodes;
+
+    ImportCheck(ImportFile file, String act, long now, CodeTable codes, PartnerTable partners) {
+        this.file = file;
+        this.act = act;
+        this.now = now;
+        this.codes = codes;
+        this.partners = partners;
+        this.timeOfDayColumn = file.timeOfDayColumn();
+    }
+
+    Result check() {
+        List<Optional<Code>> typed = file.rows().stream()
+                .map(row -> file.value(row, Field.CODE))
+                .map(text -> isUnit(text) ? Optional.<Code>empty() : LabelText.code(text))
+                .toList();
+        Map<Code, IssuedItem> located =
+                codes.locate(typed.stream().flatMap(Optional::stream).toList());
+        List<Good> good = new ArrayList<>();
+        for (int i = 0; i < file.rows().size(); i++) {
+            int before = faults.size();
+            List<String> row = file.rows().get(i);
+            Optional<Named> named = cells(i + 1, row) ? named(i + 1, row, typed.get(i), located) : Optional.empty();
+            Optional<PlaceInput> where = where(i + 1, row);
+            Optional<Long> at = at(i + 1, row);
+            String other = act.equals("pack") ? into(i + 1, row) : to(i + 1, row, named);
+            if (faults.size() == before && named.isPresent() && at.isPresent()) {
+                good.add(new Good(i + 1, named.get(), where, at.get(), other));
+            }
+        }
+        return new Result(good, faults);
+    }
+
+    private boolean cells(int number, List<String> row) {
+        if (row.size() != file.header().size()) {
+            fault(number, "", String.join(",", row), RowFault.Kind.CELLS, String.join(",", file.header()));
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isUnit(String text) {
+        return OF_UNITS.contains(act) && SelectedItems.isUnit(text);
+    }
+
+    private Optional<Named> named(int number, List<String> row, Optional<Code> code, Map<Code, IssuedItem> located) {
+        String typed = file.value(row, Field.CODE);
+        if (!isUnit(typed)) {
+            return item(number, row, code, located).map(item -> new Named(Optional.of(item), ""));
+        }
+        String unit = Sscc.read(typed).map(Sscc::value).orElse(typed);
+        return isFirst(number, typed, unit) ? Optional.of(new Named(Optional.empty(), unit)) : Optional.empty();
+    }
+
+    private boolean isFirst(int number, String typed, String named) {
+        Integer earlier = firstRow.putIfAbsent(named, number);
+        if (earlier != null) {
+            fault(number, file.column(Field.CODE), typed, RowFault.Kind.CODE_TWICE, String.valueOf(earlier));
+        }
+        return earlier == null;
+    }
+
+    private Optional<IssuedItem> item(
+            int number, List<String> row, Optional<Code> code, Map<Code, IssuedItem> located) {
+        String typed = file.value(row, Field.CODE);
+        String column = file.column(Field.CODE);
+        if (typed.isEmpty()) {
+            return no(number, column, typed, RowFault.Kind.CODE_MISSING, "");
+        } else if (code.isEmpty()) {
+            return no(number, column, typed, RowFault.Kind.CODE_MISTYPED, nearestCode(typed));
+        }
+        if (!isFirst(number, typed, code.get().value())) {
+            return Optional.empty();
+        }
+        IssuedItem found = located.get(code.get());
+        return found == null ? no(number, column, typed, RowFault.Kind.CODE_UNKNOWN, "") : Optional.of(found);
+    }
+
+    private String nearestCode(String typed) {
+        if (++suggestedCodes > SUGGESTED_CODES_MAX) {
+            return "";
+        }
+        List<Code> near = codes.nearest(typed);
+        return near.size() == 1 ? near.get(0).value() : "";
+    }
+
+    private Optional<PlaceInput> where(int number, List<String> row) {
+        String region = file.value(row, Field.REGION);
+        String city = file.value(row, Field.CITY);
+        if (city.length() > CITY_CHARACTERS_MAX) {
+            fault(
+                    number,
+                    file.column(Field.CITY),
+                    city,
+                    RowFault.Kind.CITY_TOO_LONG,
+                    city.substring(0, CITY_CHARACTERS_MAX));
+        }
+        TypedPlace place = new TypedPlace(region, city);
+        Optional<String> certain = regions.computeIfAbsent(place, TypedPlace::certain);
+        if (certain.isEmpty()
+                && (!region.isEmpty()
+                        || (act.equals("sell") && row.size() == file.header().size()))) {
+            fault(
+                    number,
+                    file.column(Field.REGION),
+                    region,
+                    region.isEmpty() ? RowFault.Kind.REGION_MISSING : RowFault.Kind.REGION_UNKNOWN,
+                    candidates(place));
+        }
+        return certain.flatMap(code -> PlaceInput.read(code, city));
+    }
+
+    private String candidates(TypedPlace place) {
+        return suggestedPlaces.size() < SUGGESTED_PLACES_MAX
+                ? suggestedPlaces.computeIfAbsent(place, one -> String.join(" ", one.candidates()))
+                : suggestedPlaces.getOrDefault(place, "");
+    }
+
+    private Optional<Long> at(int number, List<String> row) {
+        String day = file.value(row, Field.AT);
+        String typed = day.contains(":") ? day : (day + " " + Table.cell(row, timeOfDayColumn)).strip();
+        if (typed.isEmpty()) {
+            return Optional.of(now);
+        }
+        List<Long> meanings = EventTime.meanings(typed, file.zone(), now);
+        // no suggestion: a program that took it would record another day
+        return meanings.stream()
+                .filter(time -> EventTime.isRecent(time, now))
+                .findFirst()
+                .or(() -> no(
+                        number,
+                        file.column(Field.AT),
+                        typed,
+                        meanings.isEmpty() ? RowFault.Kind.TIME_FORM : RowFault.Kind.TIME_WINDOW,
+                        ""));
+    }
+
+    private String to(int number, List<String> row, Optional<Named> named) {
+        String to = file.value(row, Field.TO);
+        if (!act.equals("ship") || named.isEmpty()) {
+            return "";
+        }
+        return to.matches("[0-9a-f]{32}")
+                ? to
+                : partners.party(named.get(), to)
+                        .or(() -> no(number, file.column(Field.TO), to, RowFault.Kind.ADDRESSEE, ""))
+                        .orElse("");
+    }
+
+    private String into(int number, List<String> row) {
+        String into = file.value(row, Field.INTO);
+        if (row.size() == file.header().size() && !SelectedItems.isUnit(into)) {
+            fault(number, file.column(Field.INTO), into, RowFault.Kind.INTO, "");
+        }
+        return Sscc.read(into).map(Sscc::value).orElse(into);
+    }
+
+    private <T> Optional<T> no(int number, String column, String value, RowFault.Kind kind, String suggestion) {
+        fault(number, column, value, kind, suggestion);
+        return Optional.empty();
+    }
+
+    private void fault(int number, String column, String value, RowFault.Kind kind, String suggestion) {
+        faults.add(new RowFault(number, column, value, kind, suggestion));
+    }
+}

@@ -1,0 +1,78 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.text.Sentence;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How a file of movements is understood.
+ *
+ * @param notes what was decided or left out
+ * @param rows the first ones without a fault
+ */
+public record ImportPreview(List<Sentence> notes, List<ReadRow> rows) {
+    private static final int ROWS_MAX = 3;
+    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
+
+    /** @param time in the file's zone */
+    public record ReadRow(int line, String goods, Optional<PlaceInput> where, String time) {}
+
+    /** @param opened the units out of which the rows take some items */
+    static ImportPreview of(String act, ImportFile file, List<ImportCheck.Good> good, List<String> opened) {
+        Set<Integer> used = new HashSet<>(Set.of(file.timeOfDayColumn()));
+        file.columns().forEach((field, column) -> {
+            if ((field != ImportFile.Field.TO || act.equals("ship"))
+                    && (field != ImportFile.Field.INTO || act.equals("pack"))) {
+                used.add(column);
+            }
+        });
+        List<Sentence> notes = new ArrayList<>(file.table().notes(used::contains));
+        long untimed = good.stream()
+                .filter(row -> cell(file, row, ImportFile.Field.AT).isEmpty())
+                .count();
+        if (untimed > 0) {
+            notes.add(Sentence.of("table.untimed", untimed));
+        }
+        good.stream()
+                .filter(row -> !cell(file, row, ImportFile.Field.AT).isEmpty())
+                .findFirst()
+                .ifPresent(row -> notes.add(Sentence.of(
+                        "table.times", file.zone(), cell(file, row, ImportFile.Field.AT), time(file, row))));
+        good.stream()
+                .filter(row -> row.where().isEmpty()
+                        && !cell(file, row, ImportFile.Field.CITY).isEmpty())
+                .findFirst()
+                .ifPresent(row -> notes.add(Sentence.of("table.unplaced", cell(file, row, ImportFile.Field.CITY))));
+        if (!opened.isEmpty()) {
+            notes.add(Sentence.of("table.opened", String.join(", ", opened)));
+        }
+        return new ImportPreview(
+                notes,
+                good.stream()
+                        .limit(ROWS_MAX)
+                        .map(row -> new ReadRow(
+                                file.table().line(row.row()),
+                                row.named()
+                                        .item()
+                                        .map(item -> item.code().inFives())
+                                        .orElse(row.named().unit()),
+                                row.where(),
+                                time(file, row)))
+                        .toList());
+    }
+
+    private static String cell(ImportFile file, ImportCheck.Good row, ImportFile.Field field) {
+        return file.value(file.rows().get(row.row() - 1), field);
+    }
+
+    private static String time(ImportFile file, ImportCheck.Good row) {
+        return MINUTE.format(Instant.ofEpochMilli(row.at()).atZone(file.zone()));
+    }
+}

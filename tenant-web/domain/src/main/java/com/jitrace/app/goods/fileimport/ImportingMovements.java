@@ -1,0 +1,330 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/**
+ * Imports a file of movements: a dry run shows the faults, cells can be corrected one by one, and the file is committed once, however often the
+ * request is repeated.
+ */
+@ApplicationScoped
+public class ImportingMovements {
+    public static final List<String> ACTS = List.of("ship", "receive", "sell", "return", "release", "pack");
+
+    /** Result of every step. */
+    public sealed interface Outcome {}
+
+    /**
+     * What the file contains; nothing is recorded yet.
+     *
+     * @param good number of rows without a fault
+     */
+    public record DryRun(
+            String id,
+            String act,
+            String fileHash,
+            ImportFile file,
+            int good,
+            List<RowFault> faults,
+            ImportPreview preview)
+            implements Outcome {}
+
+    /**
+     * The file is recorded. Every repetition gets the same answer.
+     *
+     * @param again whether this answers an earlier commit
+     * @param leftOut the lines of the file that were skipped for their faults
+     */
+    public record Receipt(
+            String id,
+            String act,
+            String fileHash,
+            int items,
+            List<Long> submissions,
+            boolean again,
+            List<Integer> leftOut)
+            implements Outcome {}
+
+    public record NotTaken(String code, Sentence why) implements Outcome {
+        public NotTaken(String code) {
+            this(code, Sentence.of(code));
+        }
+    }
+
+    private final Databases databases;
+    private final VisibleCodes familiar;
+    private final CommittingImport committing;
+    private final AddresseeNames partners;
+    private final CurrentUser user;
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    private RandomGenerator chance;
+
+    @Inject
+    private SecurityLog log;
+
+    @Inject
+    private CheckingRows rows;
+
+    @Inject
+    ImportingMovements(
+            Databases databases,
+            VisibleCodes familiar,
+            CommittingImport committing,
+            AddresseeNames partners,
+            CurrentUser user) {
+        this.databases = databases;
+        this.familiar = familiar;
+        this.committing = committing;
+        this.partners = partners;
+        this.user = user;
+    }
+
+    /** Reads a file and finds its columns by their names; the zone is that of times which name none. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Outcome read(String act, byte[] bytes, ZoneId zone) {
+        SignedIn who = user.required();
+        if (!ACTS.contains(act) || act.equals("release") && !who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
+            return new NotTaken("movements.no-act");
+        }
+        if (bytes.length > ImportFile.BYTES_MAX) {
+            return new NotTaken(
+                    "movements.too-large", ImportFile.KIND.tooLarge().why());
+        }
+        ImportFile file;
+        try (Slots.Slot slot = TableSlots.SLOTS.take()) {
+            file = ImportFile.read(bytes, zone);
+        } catch (UnreadableTable e) {
+            return new NotTaken("movements.no-file", e.why());
+        }
+        MovementImport fresh = new MovementImport(
+                OrganisationId.random(chance).value(), act, Hash.over(bytes).hex(), who.accountId(), clock.millis());
+        fresh.keep(file);
+        databases.of(who.organisation(), session -> {
+            session.persist(fresh);
+            return true;
+        });
+        return dryRun(fresh);
+    }
+
+    /** The state of an import of this organisation. Imports of others give the same answer as ids that do not exist. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Outcome look(String id) {
+        return find(id).map(this::state).orElseGet(() -> new NotTaken("movements.unknown"));
+    }
+
+    /** The signed-in person's newest upload of the last day, unless that file is recorded: its time by its id. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Map<String, Long> unfinished() {
+        SignedIn who = user.required();
+        return databases.of(
+                who.organisation(),
+                Sql.of(
+                        "SELECT id, created_at FROM (SELECT id, created_at, act, file_hash FROM movement_import"
+                                + " WHERE created_by = ? AND created_at > ? ORDER BY created_at DESC LIMIT 1) n WHERE NOT EXISTS"
+                                + " (SELECT 1 FROM movement_import c WHERE c.commit_key = CONCAT(n.act, ':', n.file_hash))",
+                        who.accountId(),
+                        clock.millis() - Duration.ofDays(1).toMillis())::sums);
+    }
+
+    /** Assigns the fields to columns: field name to column number, counted from 0. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Outcome map(String id, Map<String, Integer> chosen) {
+        Map<ImportFile.Field, Integer> columns = new TreeMap<>();
+        for (Map.Entry<String, Integer> one : chosen.entrySet()) {
+            Optional<ImportFile.Field> field = ImportFile.Field.named(one.getKey());
+            if (field.isEmpty() || one.getValue() < 0 || one.getValue() >= ImportFile.COLUMNS_MAX) {
+                return new NotTaken("movements.no-column");
+            }
+            columns.put(field.get(), one.getValue());
+        }
+        return change(id, file -> file.with(columns));
+    }
+
+    /** A new value for a cell; the first row is 1. */
+    public record Cell(int row, String field, String value) {}
+
+    /** Changes cells; those that the file does not have are left out. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Outcome mend(String id, List<Cell> cells) {
+        if (cells.stream().anyMatch(cell -> ImportFile.Field.named(cell.field()).isEmpty())) {
+            return new NotTaken("movements.no-column");
+        }
+        return change(id, before -> {
+            ImportFile file = before;
+            for (Cell cell : cells) {
+                ImportFile.Field field = ImportFile.Field.named(cell.field()).orElseThrow();
+                file = file.mended(cell.row(), field, cell.value());
+            }
+            return file;
+        });
+    }
+
+    /**
+     * The faulty rows as CSV with the problems; after the commit, the rows that it left out. The export is written to the security log, and a
+     * spreadsheet cannot take any cell for a formula.
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<String> badRows(String id, BiFunction<RowFault, ImportFile, String> say) {
+        return find(id).map(row -> {
+            ImportFile file = row.file();
+            ImportCheck.Result result = check(row);
+            log.record(user.required(), SecurityEvent.Kind.EXPORT, "bad-rows.csv " + row.fileHash());
+            StringBuilder out = new StringBuilder(ImportFile.line(java.util.stream.Stream.concat(
+                            file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
+                    .toList()));
+            Map<Integer, List<RowFault>> byRow = result.faults().stream()
+                    .collect(Collectors.groupingBy(RowFault::row, TreeMap::new, Collectors.toList()));
+            for (int number : row.isCommitted() ? row.leftOut() : byRow.keySet()) {
+                List<RowFault> faults = byRow.getOrDefault(number, List.of());
+                faults.forEach(fault -> out.append(badRow(file, number, say.apply(fault, file), fault.suggestion())));
+                if (faults.isEmpty()) {
+                    out.append(badRow(file, number, "", ""));
+                }
+            }
+            return out.toString();
+        });
+    }
+
+    /**
+     * Records the rows.
+     *
+     * @param leaveOut whether rows with a fault are skipped; otherwise one fault prevents the commit
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Outcome commit(String id, boolean leaveOut) {
+        return commit(user.required(), id, leaveOut, session -> {});
+    }
+
+    /** @param first runs at the beginning of the transaction that records the rows */
+    Outcome commit(SignedIn who, String id, boolean leaveOut, Consumer<Session> first) {
+        Optional<MovementImport> found = find(id);
+        if (found.isEmpty()) {
+            return new NotTaken("movements.unknown");
+        }
+        Optional<Receipt> earlier = databases.of(
+                who.organisation(),
+                session -> committing.earlier(session, found.get().commitKeyToBe(), true));
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        ImportCheck.Result result = check(found.get());
+        if (!result.faults().isEmpty() && !leaveOut) {
+            return new NotTaken("movements.faults");
+        }
+        if (result.good().isEmpty()) {
+            return new NotTaken("movements.nothing");
+        }
+        return committing.commit(who, found.get(), result, first);
+    }
+
+    private static String badRow(ImportFile file, int number, String problem, String suggestion) {
+        List<String> cells = new ArrayList<>(file.rows().get(number - 1));
+        while (cells.size() < file.header().size()) {
+            cells.add("");
+        }
+        cells.addAll(List.of(String.valueOf(number), problem, suggestion));
+        return ImportFile.line(cells);
+    }
+
+    private Outcome change(String id, java.util.function.UnaryOperator<ImportFile> change) {
+        Optional<MovementImport> changed = databases.of(
+                user.required().organisation(),
+                session -> find(session, id).map(row -> {
+                    if (!row.isCommitted()) {
+                        row.keep(change.apply(row.file()));
+                    }
+                    return row;
+                }));
+        return changed.map(this::state).orElseGet(() -> new NotTaken("movements.unknown"));
+    }
+
+    private Outcome state(MovementImport row) {
+        return row.isCommitted() ? CommittingImport.receipt(row, true) : dryRun(row);
+    }
+
+    private DryRun dryRun(MovementImport row) {
+        ImportCheck.Result result = check(row);
+        ImportFile file = row.file();
+        return new DryRun(
+                row.id(),
+                row.act(),
+                row.fileHash(),
+                file,
+                result.good().size(),
+                result.faults(),
+                ImportPreview.of(
+                        row.act(), file, result.good(), rows.opened(user.required(), row.act(), result.good())));
+    }
+
+    private ImportCheck.Result check(MovementImport row) {
+        ImportFile file = row.file();
+        return rows.check(
+                user.required(),
+                row.act(),
+                file,
+                new ImportCheck(
+                                file,
+                                row.act(),
+                                clock.millis(),
+                                issued(),
+                                partners.of(user.required().organisation()))
+                        .check());
+    }
+
+    private ImportCheck.CodeTable issued() {
+        OrganisationId self = user.required().organisation();
+        return new ImportCheck.CodeTable() {
+            @Override
+            public Map<Code, IssuedItem> locate(List<Code> codes) {
+                return familiar.locate(self, codes);
+            }
+
+            @Override
+            public List<Code> nearest(String mistyped) {
+                return familiar.nearest(self, mistyped);
+            }
+        };
+    }
+
+    private Optional<MovementImport> find(String id) {
+        return databases.of(user.required().organisation(), session -> find(session, id));
+    }
+
+    private static Optional<MovementImport> find(Session session, String id) {
+        return Optional.ofNullable(session.find(MovementImport.class, id));
+    }
+}

@@ -1,0 +1,147 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Pack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Packs items into cases and cases onto pallets from the rows of a file, which may be in any order. An unknown SSCC creates a new unit. */
+@ApplicationScoped
+class PackingRows {
+    private final Recording recording;
+    private final UnitLabels labels;
+    private final Outbox outbox;
+    private final Clock clock;
+    private final RandomGenerator chance;
+
+    @Inject
+    PackingRows(Recording recording, UnitLabels labels, Outbox outbox, Clock clock, RandomGenerator chance) {
+        this.recording = recording;
+        this.labels = labels;
+        this.outbox = outbox;
+        this.clock = clock;
+        this.chance = chance;
+    }
+
+    /** The unit into which rows are packed. */
+    private record Target(String id, boolean isNew) {}
+
+    ImportingMovements.Outcome write(Session session, MovementImport file, CommittingImport.Work work) {
+        Map<String, List<ImportCheck.Good>> byUnit = work.rows().stream()
+                .collect(Collectors.groupingBy(ImportCheck.Good::other, LinkedHashMap::new, Collectors.toList()));
+        Optional<List<String>> order = order(byUnit);
+        if (order.isEmpty()) {
+            return new ImportingMovements.NotTaken("movements.circle");
+        }
+        Map<String, BrandShare> made = new HashMap<>(work.units());
+        Recording.Entries entries = recording.begin(session, List.of());
+        for (String named : order.get()) {
+            List<ImportCheck.Good> rows = byUnit.getOrDefault(named, List.of());
+            List<BrandShare> contents = new ArrayList<>(work.items(rows));
+            rows.stream()
+                    .flatMap(row -> Optional.ofNullable(made.get(row.named().unit())).stream())
+                    .forEach(contents::add);
+            if (contents.stream().map(share -> share.party().id()).distinct().count() != 1) {
+                return new ImportingMovements.NotTaken("capture.one-brand");
+            }
+            Target unit = target(session, named);
+            ImportCheck.Good first = rows.get(0);
+            Optional<String> refused = recording.add(
+                    session,
+                    entries,
+                    new Recording.Act("pack", first.where(), first.at()),
+                    List.of(BrandShare.together(Goods.unit(unit.id()), contents)),
+                    (share, details) -> packings(unit.id(), contents, labelled(session, unit, named, details)));
+            if (refused.isPresent()) {
+                return new ImportingMovements.NotTaken(refused.get());
+            }
+            made.putIfAbsent(named, BrandShare.together(Goods.unit(unit.id()), contents));
+        }
+        Recorded.Waiting waiting = recording.send(session, work.who(), "pack", entries);
+        // the items of a case packed by this file are counted by their own rows
+        int items = (int) work.rows().stream()
+                        .filter(row -> row.named().item().isPresent())
+                        .count()
+                + work.units().entrySet().stream()
+                        .filter(unit -> !byUnit.containsKey(unit.getKey()))
+                        .mapToInt(unit -> unit.getValue().count())
+                        .sum();
+        file.committed(file.commitKeyToBe(), waiting.outboxIds(), items, clock.millis());
+        return CommittingImport.receipt(file, false);
+    }
+
+    /** Orders the units so that each is packed before the one that contains it; empty when units contain each other. */
+    static Optional<List<String>> order(Map<String, List<ImportCheck.Good>> byUnit) {
+        List<String> order = new ArrayList<>();
+        Set<String> left = new HashSet<>(byUnit.keySet());
+        while (!left.isEmpty()) {
+            List<String> next = byUnit.entrySet().stream()
+                    .filter(one -> left.contains(one.getKey()))
+                    .filter(one -> one.getValue().stream()
+                            .noneMatch(row -> left.contains(row.named().unit())))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (next.isEmpty()) {
+                return Optional.empty();
+            }
+            order.addAll(next);
+            next.forEach(left::remove);
+        }
+        return Optional.of(order);
+    }
+
+    private Target target(Session session, String named) {
+        return labels.unit(session, named)
+                .map(id -> new Target(id, false))
+                .orElseGet(() -> new Target(OrganisationId.random(chance).value(), true));
+    }
+
+    private Details labelled(Session session, Target unit, String named, Details details) {
+        Optional<Sscc> sscc = unit.isNew() ? Sscc.read(named) : Optional.empty();
+        if (sscc.isEmpty()) {
+            return details;
+        }
+        labels.keep(session, unit.id(), sscc.get());
+        return details.withDoc(outbox.commit(
+                session, CanonicalJson.EMPTY.with("sscc", sscc.get().value())));
+    }
+
+    /** The packing as one entry, or as several when one cannot name all the items. */
+    private static List<Statement> packings(String unit, List<BrandShare> contents, Details details) {
+        List<String> units = BrandShare.unitsOf(contents);
+        List<List<BatchItems>> items = contents.stream()
+                .map(BrandShare::items)
+                .filter(some -> !some.isEmpty())
+                .toList();
+        List<Statement> packings = new ArrayList<>();
+        packings.add(new Pack(unit, new Packing.Contents(items.isEmpty() ? List.of() : items.get(0), units), details));
+        items.stream()
+                .skip(1)
+                .forEach(more -> packings.add(new Pack(unit, new Packing.Contents(more, List.of()), details)));
+        return packings;
+    }
+}

@@ -1,0 +1,52 @@
+package com.jitrace.app.goods.outcome;
+
+import java.util.Locale;
+
+/** Why the validators would refuse a step with some goods; the REST API uses the names, written "capture.not-released". */
+public enum Obstacle {
+    NOT_RELEASED,
+    RELEASED,
+    SOLD,
+    NOT_SOLD,
+    /** A buyer has registered them. */
+    OWNED,
+    CANCELLED,
+    DESTROYED,
+    BUILT_IN,
+    /** This organisation never received them, or gave them away. */
+    NOT_HELD,
+    /** The organisation that wants to receive them has them already. */
+    HELD,
+    /** They were not shipped to the organisation that wants to receive them. */
+    NOT_SENT,
+    /** They were shipped to this organisation and are not received yet. */
+    TO_RECEIVE,
+    /** This organisation has shipped them. */
+    UNDER_WAY,
+    PACKED,
+    /** They are on their way to this organisation in a unit, which must be received as a whole. */
+    COMES_PACKED,
+    /** They are to be taken out of a unit that does not directly contain them. */
+    NOT_INSIDE,
+    RECALLED,
+    /** Their receiver reported them as damaged. */
+    DAMAGED,
+    /** Their assembly has begun, and parts are missing. */
+    INCOMPLETE,
+    /** They were made at the assembly bench and are not checked yet. */
+    UNCHECKED,
+    /** They were made at the assembly bench and contain held or recalled parts. */
+    BLOCKED_PARTS,
+    /** Only some items of a unit are named. */
+    TORN;
+
+    /** Key of the text. */
+    public String code() {
+        return "capture." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether {@link Hindrance#other} is a unit. */
+    public boolean namesUnit() {
+        return this == PACKED || this == COMES_PACKED || this == NOT_INSIDE;
+    }
+}

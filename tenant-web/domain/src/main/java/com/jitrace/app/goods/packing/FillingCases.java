@@ -1,0 +1,152 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.goods.movement.CheckingGoods;
+import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Pack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/**
+ * Packs neighbouring items into new cases, and these onto a new pallet, as one decision. A decision for each case would make every check read all
+ * the uncertified ones before it.
+ */
+@ApplicationScoped
+public class FillingCases {
+    private static final String PACK = "pack";
+
+    private final Databases databases;
+    private final SelectionResolver resolver;
+    private final CheckingGoods checking;
+    private final Recording recording;
+    private final NumberingUnits numbers;
+
+    @Inject
+    private UnitLabels labels;
+
+    @Inject
+    private Outbox outbox;
+
+    @Inject
+    private RandomGenerator chance;
+
+    @Inject
+    FillingCases(
+            Databases databases,
+            SelectionResolver resolver,
+            CheckingGoods checking,
+            Recording recording,
+            NumberingUnits numbers) {
+        this.databases = databases;
+        this.resolver = resolver;
+        this.checking = checking;
+        this.recording = recording;
+        this.numbers = numbers;
+    }
+
+    /** A new case or pallet, and what goes into it. */
+    private record Filling(String unit, Optional<Sscc> label, Packing.Contents contents) {}
+
+    /** Packs all cases or none. */
+    public PackingIntoCases.Outcome fill(SignedIn who, PackingIntoCases.Line line, Optional<PlaceInput> where) {
+        ResolvedSelection items = resolver.gather(who.organisation(), line.items());
+        List<Recorded.Trouble> troubles = items.troubles().isEmpty()
+                ? checking.piecewise(who.organisation(), PACK, items.shares()).stream()
+                        .map(Hindrance::trouble)
+                        .toList()
+                : items.troubles();
+        if (!troubles.isEmpty()) {
+            return new PackingIntoCases.Stopped(troubles);
+        }
+        BrandShare share = items.shares().getFirst();
+        List<Filling> fillings = fillings(line, share.party().tenant());
+        Optional<String> refused = databases.of(
+                who.organisation(), session -> write(session, who, recording.now(PACK, where), share, fillings));
+        if (refused.isPresent()) {
+            return new PackingIntoCases.Stopped(List.of(new Recorded.Trouble("", refused.get())));
+        }
+        Filling last = fillings.getLast();
+        return new PackingIntoCases.Packed(
+                share.count(),
+                line.cases(),
+                line.pallet() ? last.label().map(Sscc::value).orElse(last.unit()) : "");
+    }
+
+    /** The cases, then the pallet. */
+    private List<Filling> fillings(PackingIntoCases.Line line, OrganisationId brand) {
+        Iterator<Sscc> free =
+                numbers.nextOf(brand, line.cases() + (line.pallet() ? 1 : 0)).iterator();
+        List<Filling> all = new ArrayList<>();
+        for (int done = 0; done < line.cases(); done++) {
+            int first = line.items().first() + done * line.each();
+            int last = first + Math.min(line.each() - 1, line.items().last() - first);
+            all.add(filling(
+                    free,
+                    new Packing.Contents(
+                            List.of(new BatchItems(line.items().ref(), Ranges.of(first, last))), List.of())));
+        }
+        if (line.pallet()) {
+            all.add(filling(
+                    free,
+                    new Packing.Contents(
+                            List.of(), all.stream().map(Filling::unit).sorted().toList())));
+        }
+        return all;
+    }
+
+    private Filling filling(Iterator<Sscc> free, Packing.Contents contents) {
+        return new Filling(
+                OrganisationId.random(chance).value(),
+                free.hasNext() ? Optional.of(free.next()) : Optional.empty(),
+                contents);
+    }
+
+    /** Returns the key of a text when the packing is refused. */
+    private Optional<String> write(
+            Session session, SignedIn who, Recording.Act act, BrandShare items, List<Filling> fillings) {
+        Recording.Entries entries = recording.begin(session, List.of());
+        for (Filling one : fillings) {
+            Optional<String> refused = recording.add(
+                    session,
+                    entries,
+                    act,
+                    List.of(items.of(Goods.unit(one.unit()), 0)),
+                    (share, details) -> List.of(new Pack(one.unit(), one.contents(), labelled(session, one, details))));
+            if (refused.isPresent()) {
+                return refused;
+            }
+        }
+        recording.send(session, who, PACK, entries);
+        return Optional.empty();
+    }
+
+    private Details labelled(Session session, Filling filling, Details details) {
+        filling.label().ifPresent(sscc -> labels.keep(session, filling.unit(), sscc));
+        return filling.label()
+                .map(sscc -> details.withDoc(outbox.commit(session, CanonicalJson.EMPTY.with("sscc", sscc.value()))))
+                .orElse(details);
+    }
+}

@@ -1,0 +1,99 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Creates SSCCs for the cases and pallets of a brand with a GS1 company prefix: extension digit, prefix, serial number, check digit. Each number is
+ * given out once.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class NumberingUnits {
+    private static final String EXTENSION = "0";
+    private static final int SERIAL_AND_PREFIX_DIGITS = Sscc.DIGITS - 2;
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final CurrentUser user;
+
+    @Inject
+    NumberingUnits(Databases databases, Organisations organisations, CurrentUser user) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.user = user;
+    }
+
+    /** Whether this brand has a GS1 company prefix. */
+    public boolean isPossible() {
+        return prefix(user.required().organisation()).isPresent();
+    }
+
+    /** The next number that no unit has; it is not given out again. Empty without a prefix, or when all numbers are used. */
+    public Optional<Sscc> next() {
+        return nextOf(user.required().organisation(), 1).stream().findFirst();
+    }
+
+    /** The next numbers of a brand for which this organisation packs, in one transaction; fewer when they are used up, and none without a prefix. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+    public List<Sscc> nextOf(OrganisationId brand, int count) {
+        return organisations
+                .findParty(user.required().organisation(), brand)
+                .flatMap(party -> prefix(brand))
+                .map(prefix -> databases.of(
+                        brand,
+                        session -> Stream.generate(() -> next(session, prefix))
+                                .limit(count)
+                                .flatMap(Optional::stream)
+                                .toList()))
+                .orElse(List.of());
+    }
+
+    private static Optional<Sscc> next(Session session, String prefix) {
+        SsccSerial serial = session.find(SsccSerial.class, prefix, LockModeType.PESSIMISTIC_WRITE);
+        if (serial == null) {
+            serial = new SsccSerial(prefix);
+            session.persist(serial);
+        }
+        int digits = SERIAL_AND_PREFIX_DIGITS - prefix.length();
+        String number = String.valueOf(serial.take());
+        while (number.length() <= digits) {
+            Sscc sscc = Sscc.withCheck(EXTENSION + prefix + "0".repeat(digits - number.length()) + number);
+            if (isFree(session, sscc)) {
+                return Optional.of(sscc);
+            }
+            number = String.valueOf(serial.take());
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isFree(Session session, Sscc sscc) {
+        return session.createQuery("select count(l) from UnitLabel l where l.sscc = :sscc", Long.class)
+                        .setParameter("sscc", sscc.value())
+                        .getSingleResult()
+                == 0;
+    }
+
+    /** The shortest prefix, because it leaves the most serial numbers. */
+    private Optional<String> prefix(OrganisationId owner) {
+        return organisations
+                .find(owner)
+                .flatMap(brand -> Arrays.stream(brand.prefixes().split(" "))
+                        .filter(prefix -> !prefix.isBlank())
+                        .min(Comparator.comparingInt(String::length)));
+    }
+}

@@ -1,0 +1,90 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Packs goods at the end of a production line: releases neighbouring items of a batch, packs them into cases of one size, and puts the cases on a
+ * pallet.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class PackingIntoCases {
+    /** Most cases in one request, so that the user does not wait too long for the answer. */
+    public static final int CASES_MAX = 200;
+
+    /**
+     * The order.
+     *
+     * @param lot as printed on the items, or ""
+     * @param each items in a case; the last case may have fewer
+     * @param pallet whether the cases are put on a new pallet
+     */
+    public record Line(Selection.Range items, String lot, int each, boolean pallet) {
+        int cases() {
+            return each < 1 ? 0 : (items.last() - items.first()) / each + 1;
+        }
+    }
+
+    public sealed interface Outcome {}
+
+    /**
+     * Recorded.
+     *
+     * @param pallet the number on the pallet's label, or its id when it has none, or ""
+     */
+    public record Packed(int items, int cases, String pallet) implements Outcome {}
+
+    /** An obstacle was found, and no case was packed. */
+    public record Stopped(List<Recorded.Trouble> troubles) implements Outcome {}
+
+    private final MovingItems moving;
+    private final FillingCases filling;
+    private final CurrentUser user;
+
+    @Inject
+    PackingIntoCases(MovingItems moving, FillingCases filling, CurrentUser user) {
+        this.moving = moving;
+        this.filling = filling;
+        this.user = user;
+    }
+
+    public Outcome pack(Line line, Optional<PlaceInput> where) {
+        if (line.cases() < 1 || line.cases() > CASES_MAX) {
+            return new Stopped(List.of(new Recorded.Trouble("", "cases.size")));
+        }
+        Recorded released = line.lot().isBlank()
+                ? moving.release(line.items(), where)
+                : moving.releaseLot(line.items(), line.lot(), where);
+        if (released instanceof Recorded.NotRecorded not) {
+            if (!isReleased(not)) {
+                return new Stopped(not.troubles());
+            }
+            if (!line.lot().isBlank()) {
+                return new Stopped(Stream.concat(
+                                not.troubles().stream(), Stream.of(new Recorded.Trouble("", "cases.lot-too-late")))
+                        .toList());
+            }
+        }
+        return filling.fill(user.required(), line, where);
+    }
+
+    /** Items that are released already are only packed; a lot cannot be recorded for them any more. */
+    private static boolean isReleased(Recorded.NotRecorded not) {
+        return not.troubles().stream()
+                .allMatch(trouble -> trouble.hindrance()
+                        .filter(one -> one.why() == Obstacle.RELEASED)
+                        .isPresent());
+    }
+}

@@ -1,0 +1,114 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Commission;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Commissions parts of one product, each with the commitment of its record; the calling use case decides about the records. */
+@ApplicationScoped
+public class Commissioning {
+    /** Most entries that are signed as one batch. */
+    public static final int ENTRIES_MAX = 500;
+
+    private static final String COMMISSION = "commission";
+
+    /**
+     * Items with one common record.
+     *
+     * @param doc commitment of the record, 64 hex digits
+     */
+    public record Piece(String ref, int first, int last, String doc) {
+        int count() {
+            return last - first + 1;
+        }
+    }
+
+    /** The party that signs, and the product. */
+    public record Role(Party party, boolean own, String product) {}
+
+    private final VisibleCodes familiar;
+    private final Recording recording;
+    private final Outbox outbox;
+
+    @Inject
+    Commissioning(VisibleCodes familiar, Recording recording, Outbox outbox) {
+        this.familiar = familiar;
+        this.recording = recording;
+        this.outbox = outbox;
+    }
+
+    /** The code in typed or scanned text, which may be a link. */
+    public static Optional<Code> read(String typed) {
+        return LabelText.code(typed);
+    }
+
+    /** The items of these codes; codes of brands for which the organisation does not work are left out. */
+    public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
+        return familiar.locate(self, codes);
+    }
+
+    /** The first item of a batch, if the organisation works for its brand. */
+    public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
+        return familiar.locateFirst(self, ref);
+    }
+
+    /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
+    public Optional<UncoveredRegion> uncovered(Session session, Role role, Optional<PlaceInput> where) {
+        return role.own()
+                ? Optional.empty()
+                : recording
+                        .refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
+                        .flatMap(Recorded.Trouble::region);
+    }
+
+    /** Adds one entry for each piece, at most {@link #ENTRIES_MAX}, as one row of the outbox; empty when the party never had an authorisation. */
+    public Optional<Long> commission(
+            Session session, SignedIn who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
+        List<BatchItems> items = pieces.stream().map(Commissioning::items).toList();
+        BrandShare share = new BrandShare(
+                role.party(),
+                role.own(),
+                new Goods.Loose(items.subList(0, 1)),
+                Set.of(role.product()),
+                pieces.stream().mapToInt(Piece::count).sum());
+        Optional<Details> details = recording.details(session, recording.now(COMMISSION, where), share);
+        if (details.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Statement> statements = new ArrayList<>();
+        for (int i = 0; i < pieces.size(); i++) {
+            statements.add(new Commission(
+                    new Goods.Loose(List.of(items.get(i))),
+                    Optional.empty(),
+                    details.get().withDoc(pieces.get(i).doc())));
+        }
+        return Optional.of(outbox.add(session, who.organisation(), role.party().id(), COMMISSION, who, statements));
+    }
+
+    private static BatchItems items(Piece piece) {
+        return new BatchItems(piece.ref(), Ranges.of(piece.first(), piece.last()));
+    }
+}

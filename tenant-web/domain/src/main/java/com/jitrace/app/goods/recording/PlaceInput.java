@@ -1,0 +1,32 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.chain.entry.CanonicalJson;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The place of an event, as a user states it.
+ *
+ * @param region ISO 3166-2, like FR-ARA
+ * @param city name of the city, up to 80 characters, or ""; only its commitment reaches the chain
+ */
+public record PlaceInput(String region, String city) {
+    private static final Pattern REGION = Pattern.compile("[A-Z]{2}-[A-Z0-9]{1,3}");
+    private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
+    private static final int CITY_CHARACTERS_MAX = 80;
+
+    /** Reads a place; empty when the region is not in the form of ISO 3166-2 or the city is too long. */
+    public static Optional<PlaceInput> read(String region, String city) {
+        String tidy = region.trim().toUpperCase(java.util.Locale.ROOT);
+        // a cell can have line breaks and tabs, and the city stands on the item's page for good
+        String line = CONTROLS.matcher(city).replaceAll(" ").trim();
+        return REGION.matcher(tidy).matches() && line.length() <= CITY_CHARACTERS_MAX
+                ? Optional.of(new PlaceInput(tidy, line))
+                : Optional.empty();
+    }
+
+    /** The value for the commitment: the city and the day (UTC). */
+    CanonicalJson content(String day) {
+        return CanonicalJson.EMPTY.with("city", city).with("day", day);
+    }
+}

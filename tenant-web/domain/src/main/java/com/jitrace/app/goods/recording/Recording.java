@@ -1,0 +1,277 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.app.goods.custody.ExpectedGoods;
+import com.jitrace.app.goods.custody.ExpectedGoodsReader;
+import com.jitrace.app.goods.custody.WholeUnits;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Reason;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.Unpack;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Writes events into the outbox, under the authorisation that fits best. {@code CheckingGoods} has checked them before; the validators decide. */
+@ApplicationScoped
+public class Recording {
+    private static final String RECEIVE = "receive";
+    private static final String NEVER_AUTHORISED = "capture.not-authorised";
+
+    /** The refusals for an authorisation that does not fit, from the worst fit to the best. */
+    private static final List<Reason> MISFITS =
+            List.of(Reason.AUTH_REVOKED, Reason.AUTH_TIME, Reason.AUTH_ACT, Reason.AUTH_PRODUCT, Reason.AUTH_REGION);
+
+    /** Builds the statements for one brand's share. */
+    @FunctionalInterface
+    public interface Kind {
+        List<Statement> statements(BrandShare share, Details details);
+    }
+
+    /**
+     * The event to record.
+     *
+     * @param at when it happened, milliseconds since 1970, UTC
+     */
+    public record Act(String name, Optional<PlaceInput> where, long at) {}
+
+    private final Outbox outbox;
+    private final ReadModel model;
+    private final Clock clock;
+
+    @Inject
+    private ExpectedGoodsReader reader;
+
+    @Inject
+    private GatedParts gated;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    Recording(Outbox outbox, ReadModel model, Clock clock) {
+        this.outbox = outbox;
+        this.model = model;
+        this.clock = clock;
+    }
+
+    public Act now(String name, Optional<PlaceInput> where) {
+        return new Act(name, where, clock.millis());
+    }
+
+    /** Shares whose statements have equal details: they differ only in their goods. */
+    private record Saying(Act act, String party, Set<String> products) {
+        static Saying of(Act act, BrandShare share) {
+            return new Saying(act, share.party().id(), share.products());
+        }
+    }
+
+    /** Collects statements that are written to the outbox together. */
+    public static final class Entries {
+        private final Optional<ExpectedGoodsReader.Outlook> outlook;
+        private final Map<Saying, Details> said = new HashMap<>();
+        private final Map<String, Portions> byParty = new LinkedHashMap<>();
+        private int items;
+
+        private Entries(Optional<ExpectedGoodsReader.Outlook> outlook) {
+            this.outlook = outlook;
+        }
+    }
+
+    /**
+     * Writes at least one outbox row for each brand; more when one would be too long. Writes nothing when a brand never authorised this
+     * organisation, or when the goods may come in only at a receiving gate. When all items of a case or pallet are named, it is shipped and received
+     * as a whole.
+     */
+    public Recorded write(Session session, SignedIn who, Act act, List<BrandShare> shares, Kind kind) {
+        Entries entries = begin(session, shares);
+        Optional<String> refused = add(session, entries, act, shares, kind);
+        return refused.isPresent()
+                ? new Recorded.NotRecorded(List.of(new Recorded.Trouble("", refused.get())))
+                : send(session, who, act.name(), entries);
+    }
+
+    /** @param shares every share that will be added */
+    public Entries begin(Session session, List<BrandShare> shares) {
+        return new Entries(reader.read(
+                session,
+                shares.stream().flatMap(share -> share.items().stream()).toList()));
+    }
+
+    /** Adds an act with these goods; returns the key of a text when it is refused. */
+    public Optional<String> add(Session session, Entries entries, Act act, List<BrandShare> shares, Kind kind) {
+        if (isForGate(session, act.name(), shares)) {
+            return Optional.of(GatedParts.ONLY_AT_GATE);
+        }
+        List<BrandShare> parts = shares.stream()
+                .flatMap(share -> entries
+                        .outlook
+                        .map(outlook -> WholeUnits.parts(session, outlook, act.name(), share, false))
+                        .orElse(List.of(share))
+                        .stream())
+                .toList();
+        for (BrandShare part : parts) {
+            Saying saying = Saying.of(act, part);
+            if (!entries.said.containsKey(saying)) {
+                Optional<Details> details = details(session, act, part);
+                if (details.isEmpty()) {
+                    return Optional.of(NEVER_AUTHORISED);
+                }
+                entries.said.put(saying, details.get());
+            }
+        }
+        for (BrandShare part : parts) {
+            Details details = Objects.requireNonNull(entries.said.get(Saying.of(act, part)));
+            List<Statement> statements = new ArrayList<>(offItsPallet(entries, act.name(), part, details));
+            statements.addAll(kind.statements(part, details));
+            entries.byParty
+                    .computeIfAbsent(part.party().id(), party -> new Portions())
+                    .add(statements);
+            entries.items += part.count();
+        }
+        return Optional.empty();
+    }
+
+    /** @param subject the kind of decision, as users see it in the outbox */
+    public Recorded.Waiting send(Session session, SignedIn who, String subject, Entries entries) {
+        List<Long> rows = new ArrayList<>();
+        entries.byParty.forEach((party, portions) -> portions.all()
+                .forEach(statements ->
+                        rows.add(outbox.add(session, who.organisation(), party, subject, who, statements))));
+        return new Recorded.Waiting(rows, entries.items);
+    }
+
+    /** Takes a case off its pallet before the case is shipped alone. */
+    private static List<Statement> offItsPallet(Entries entries, String act, BrandShare share, Details details) {
+        if (!act.equals("ship") || !share.own() || !(share.goods() instanceof Goods.OfUnit unit)) {
+            return List.of();
+        }
+        return entries.outlook
+                .flatMap(outlook -> outlook.goods().unit(unit.unit()))
+                .map(ExpectedGoods.UnitState::inside)
+                .filter(around -> !around.isEmpty())
+                .<List<Statement>>map(around -> List.of(new Unpack(around, Packing.Contents.of(unit.unit()), details)))
+                .orElse(List.of());
+    }
+
+    /** Products with a receiving gate may be received only there. */
+    public boolean isForGate(Session session, String act, List<BrandShare> shares) {
+        return act.equals(RECEIVE)
+                && gated.any(
+                        session,
+                        shares.stream()
+                                .flatMap(share -> share.products().stream())
+                                .collect(java.util.stream.Collectors.toSet()));
+    }
+
+    /** The details of every statement about this share; empty when the party never had an authorisation. */
+    Optional<Details> details(Session session, Act act, BrandShare share) {
+        Details details = Details.none().withAt(act.at());
+        if (act.where().isPresent()) {
+            details = details.withPlace(place(session, act.where().get(), act.at()));
+        }
+        if (share.own()) {
+            return Optional.of(details);
+        }
+        Details placed = details;
+        return authorisation(
+                        model.authorisations(session),
+                        share.party().id(),
+                        new Wanted(act.name(), share.products(), act.where().map(PlaceInput::region), clock.millis()))
+                .map(auth -> placed.withAuth(auth.id()));
+    }
+
+    /** Why the validators would refuse this act; empty when this organisation knows no reason. */
+    public Optional<Recorded.Trouble> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+        return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
+    }
+
+    public Optional<Recorded.Trouble> refusal(
+            Session session, String act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+        return refusal(
+                model.authorisations(session),
+                partner.id(),
+                new Wanted(act, products, where.map(PlaceInput::region), clock.millis()));
+    }
+
+    static Optional<Recorded.Trouble> refusal(List<CertifiedAuthorisation> all, String party, Wanted wanted) {
+        Optional<CertifiedAuthorisation> best = authorisation(all, party, wanted);
+        if (best.isEmpty()) {
+            return Optional.of(new Recorded.Trouble("", NEVER_AUTHORISED));
+        }
+        int fit = fit(best.get(), wanted);
+        if (fit == MISFITS.size()) {
+            return Optional.empty();
+        }
+        List<String> allowed = all.stream()
+                .filter(auth -> auth.toParty().equals(party) && fit(auth, wanted) == fit)
+                .flatMap(auth -> auth.regions().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of(new Recorded.Trouble(
+                "",
+                "refusal." + MISFITS.get(fit).name(),
+                Optional.empty(),
+                MISFITS.get(fit) == Reason.AUTH_REGION
+                        ? Optional.of(new UncoveredRegion(wanted.region().orElse(""), allowed))
+                        : Optional.empty()));
+    }
+
+    private Place place(Session session, PlaceInput where, long at) {
+        Place coarse = Place.of(where.region());
+        if (where.city().isEmpty()) {
+            return coarse;
+        }
+        String day = LocalDate.ofInstant(java.time.Instant.ofEpochMilli(at), ZoneOffset.UTC)
+                .toString();
+        return new Place(coarse.country(), coarse.region(), Optional.of(outbox.commit(session, where.content(day))));
+    }
+
+    /** What an authorisation has to cover. */
+    record Wanted(String act, Set<String> products, Optional<String> region, long time) {}
+
+    /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
+    static Optional<CertifiedAuthorisation> authorisation(
+            List<CertifiedAuthorisation> all, String party, Wanted wanted) {
+        return all.stream()
+                .filter(auth -> auth.toParty().equals(party))
+                .max(Comparator.comparingInt((CertifiedAuthorisation auth) -> fit(auth, wanted))
+                        .thenComparingLong(CertifiedAuthorisation::from)
+                        .thenComparing(CertifiedAuthorisation::id));
+    }
+
+    /** The checks are in the validators' order, so that the reported refusal is that of the best fitting authorisation. */
+    private static int fit(CertifiedAuthorisation auth, Wanted wanted) {
+        if (auth.revoked()) {
+            return 0;
+        } else if (wanted.time() < auth.from() || wanted.time() > auth.until()) {
+            return 1;
+        } else if (!auth.acts().contains(wanted.act())) {
+            return 2;
+        } else if (!wanted.products().stream().allMatch(auth::covers)) {
+            return 3;
+        }
+        return auth.coversRegion(wanted.region().orElse("")) ? MISFITS.size() : MISFITS.size() - 1;
+    }
+}

@@ -1,0 +1,55 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the caller's own texts behind a refusal. An obstacle names items by batch and number, which a shop cannot read from a code. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class NamingRefusedCodes {
+    private final VisibleCodes visible;
+    private final CurrentUser user;
+
+    @Inject
+    NamingRefusedCodes(VisibleCodes visible, CurrentUser user) {
+        this.visible = visible;
+        this.user = user;
+    }
+
+    /** For each trouble with an obstacle, the texts of {@code sent} that name its items, in their order. */
+    public Map<Recorded.Trouble, List<String>> among(Selection.Codes sent, List<Recorded.Trouble> troubles) {
+        if (troubles.stream().allMatch(trouble -> trouble.hindrance().isEmpty())) {
+            return Map.of();
+        }
+        Map<String, Code> read = new LinkedHashMap<>();
+        sent.typed().forEach(text -> LabelText.code(text).ifPresent(code -> read.put(text, code)));
+        Map<Code, IssuedItem> items = visible.locate(user.required().organisation(), read.values());
+        Map<Recorded.Trouble, List<String>> named = new HashMap<>();
+        for (Recorded.Trouble trouble : troubles) {
+            trouble.hindrance().ifPresent(obstacle -> named.put(trouble, texts(read, items, obstacle.goods())));
+        }
+        return named;
+    }
+
+    private static List<String> texts(Map<String, Code> read, Map<Code, IssuedItem> items, NamedGoods goods) {
+        return read.entrySet().stream()
+                .filter(one -> {
+                    IssuedItem item = items.get(one.getValue());
+                    return item != null && goods.has(item.ref(), item.index());
+                })
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,110 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** An immutable set of items, grouped by batch. */
+public final class Pieces {
+    public static final Pieces NONE = new Pieces(Map.of());
+
+    /** Items first…last of one batch, counted from 0. */
+    public record Stretch(String ref, Run.Span span) {
+        public int count() {
+            return span.last() - span.first() + 1;
+        }
+    }
+
+    private final Map<String, BitSet> byRef;
+
+    private Pieces(Map<String, BitSet> byRef) {
+        this.byRef = byRef;
+    }
+
+    public static Pieces of(List<Stretch> stretches) {
+        Map<String, BitSet> all = new TreeMap<>();
+        stretches.forEach(one -> all.computeIfAbsent(one.ref(), ref -> new BitSet())
+                .set(one.span().first(), one.span().last() + 1));
+        return new Pieces(all);
+    }
+
+    public static Pieces of(String ref, int first, int last) {
+        return of(List.of(new Stretch(ref, new Run.Span(first, last))));
+    }
+
+    public static Pieces ofItems(List<BatchItems> items) {
+        return of(items.stream()
+                .flatMap(some -> some.ranges().ranges().stream()
+                        .map(range -> new Stretch(some.batch(), new Run.Span(range.first(), range.last()))))
+                .toList());
+    }
+
+    public Pieces and(Pieces other) {
+        return with(other, BitSet::and);
+    }
+
+    public Pieces or(Pieces other) {
+        return with(other, BitSet::or);
+    }
+
+    public Pieces without(Pieces other) {
+        return with(other, BitSet::andNot);
+    }
+
+    private interface Change {
+        void to(BitSet mine, BitSet theirs);
+    }
+
+    private Pieces with(Pieces other, Change change) {
+        Map<String, BitSet> all = new TreeMap<>();
+        Set<String> refs = new java.util.TreeSet<>(byRef.keySet());
+        refs.addAll(other.byRef.keySet());
+        for (String ref : refs) {
+            BitSet mine = (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();
+            change.to(mine, other.byRef.getOrDefault(ref, new BitSet()));
+            if (!mine.isEmpty()) {
+                all.put(ref, mine);
+            }
+        }
+        return new Pieces(all);
+    }
+
+    public boolean isEmpty() {
+        return byRef.isEmpty();
+    }
+
+    public int count() {
+        return byRef.values().stream().mapToInt(BitSet::cardinality).sum();
+    }
+
+    public Set<String> refs() {
+        return Set.copyOf(byRef.keySet());
+    }
+
+    /** The items as ranges, ascending. */
+    public List<Stretch> stretches() {
+        List<Stretch> all = new ArrayList<>();
+        byRef.forEach((ref, bits) -> {
+            for (int first = bits.nextSetBit(0); first >= 0; ) {
+                int end = bits.nextClearBit(first);
+                all.add(new Stretch(ref, new Run.Span(first, end - 1)));
+                first = bits.nextSetBit(end);
+            }
+        });
+        return all;
+    }
+
+    /** The items in the form that entries use. */
+    public List<BatchItems> items() {
+        return byRef.entrySet().stream()
+                .map(e -> new BatchItems(
+                        e.getKey(), Ranges.ofIndices(e.getValue().stream().toArray())))
+                .toList();
+    }
+}

@@ -1,0 +1,165 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** The items of a selection, grouped by the brand that issued them. */
+public final class SelectedItems {
+
+    private static final int KEYBOARD_HINTS_MAX = 20;
+    private static final Pattern UNIT = Pattern.compile("[0-9a-fA-F]{32}");
+
+    /** One brand's share of the selection. */
+    record OfBrand(List<BatchItems> items, Set<String> products, int count) {}
+
+    private final Map<OrganisationId, Map<String, TreeSet<Integer>>> indices =
+            new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
+    private final Map<OrganisationId, Map<String, Ranges>> ranges =
+            new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
+    private final Map<OrganisationId, Set<String>> products =
+            new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
+    private final List<Recorded.Trouble> troubles = new ArrayList<>();
+    private final Set<String> units = new LinkedHashSet<>();
+
+    private SelectedItems() {}
+
+    public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodes familiar) {
+        SelectedItems selected = new SelectedItems();
+        if (selection instanceof Selection.Codes codes) {
+            selected.addCodes(codes.typed(), self, familiar);
+        } else if (selection instanceof Selection.OfRanges some) {
+            selected.addItems(some.items(), self, familiar);
+        } else {
+            selected.addRange((Selection.Range) selection, self, familiar);
+        }
+        return selected;
+    }
+
+    private void addCodes(List<String> typed, OrganisationId self, VisibleCodes familiar) {
+        if (typed.isEmpty()) {
+            troubles.add(new Recorded.Trouble("", "capture.no-items"));
+        }
+        if (typed.size() > Selection.Codes.CODES_MAX) {
+            troubles.add(new Recorded.Trouble("", "capture.too-many-items"));
+            return;
+        }
+        List<Code> read = new ArrayList<>();
+        for (String text : typed) {
+            if (isUnit(text)) {
+                units.add(text.trim());
+                continue;
+            }
+            Optional<Code> code = LabelText.code(text);
+            code.ifPresentOrElse(
+                    read::add,
+                    () -> troubles.add(new Recorded.Trouble(
+                            text, Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, familiar))));
+        }
+        Map<Code, IssuedItem> located = familiar.locate(self, read);
+        for (Code code : read) {
+            IssuedItem item = located.get(code);
+            if (item == null) {
+                troubles.add(new Recorded.Trouble(code.value(), "capture.unknown-code"));
+            } else {
+                indices.computeIfAbsent(item.brand(), brand -> new TreeMap<>())
+                        .computeIfAbsent(item.ref(), ref -> new TreeSet<>())
+                        .add(item.index());
+                products.computeIfAbsent(item.brand(), brand -> new TreeSet<>()).add(item.productId());
+            }
+        }
+    }
+
+    /**
+     * Whether the text names a unit. Test this before reading an item's code: some SSCCs happen to have the check symbol of a code, but no code
+     * consists of two zeros and 18 digits.
+     */
+    public static boolean isUnit(String text) {
+        return Sscc.read(text).isPresent() || UNIT.matcher(text.trim()).matches();
+    }
+
+    /** The units among the codes, as they were typed, without duplicates. */
+    Set<String> units() {
+        return units;
+    }
+
+    private String mistyped(String text, OrganisationId self, VisibleCodes familiar) {
+        boolean keyboard = troubles.size() < KEYBOARD_HINTS_MAX
+                && !familiar.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
+        return keyboard ? "capture.keyboard" : "capture.mistyped";
+    }
+
+    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodes familiar) {
+        if (items.isEmpty()) {
+            troubles.add(new Recorded.Trouble("", "capture.no-items"));
+        }
+        if (items.size() > Selection.OfRanges.BATCHES_MAX) {
+            troubles.add(new Recorded.Trouble("", "capture.too-much"));
+            return;
+        }
+        for (BatchItems some : items) {
+            familiar.locateFirst(self, some.batch())
+                    .ifPresentOrElse(
+                            batch -> add(batch, some.ranges()),
+                            () -> troubles.add(new Recorded.Trouble(some.batch(), "capture.unknown-batch")));
+        }
+    }
+
+    private void add(IssuedItem batch, Ranges items) {
+        ranges.computeIfAbsent(batch.brand(), brand -> new TreeMap<>()).put(batch.ref(), items);
+        products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
+    }
+
+    private void addRange(Selection.Range range, OrganisationId self, VisibleCodes familiar) {
+        Optional<IssuedItem> batch = familiar.locateFirst(self, range.ref());
+        if (batch.isEmpty()) {
+            troubles.add(new Recorded.Trouble(range.ref(), "capture.unknown-batch"));
+        } else if (range.first() < 0
+                || range.last() < range.first()
+                || range.last() >= batch.get().batchCount()) {
+            troubles.add(new Recorded.Trouble(range.ref(), "capture.range"));
+        } else {
+            add(batch.get(), Ranges.of(range.first(), range.last()));
+        }
+    }
+
+    List<Recorded.Trouble> troubles() {
+        return troubles;
+    }
+
+    Map<OrganisationId, OfBrand> byBrand() {
+        Map<OrganisationId, OfBrand> out = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
+        products.forEach((brand, ofBrand) -> {
+            Map<String, Ranges> all = new TreeMap<>(ranges.getOrDefault(brand, Map.of()));
+            indices.getOrDefault(brand, Map.of())
+                    .forEach((ref, some) -> all.put(
+                            ref,
+                            Ranges.ofIndices(
+                                    some.stream().mapToInt(Integer::intValue).toArray())));
+            List<BatchItems> items = all.entrySet().stream()
+                    .map(e -> new BatchItems(e.getKey(), e.getValue()))
+                    .toList();
+            out.put(
+                    brand,
+                    new OfBrand(
+                            items,
+                            Set.copyOf(ofBrand),
+                            items.stream().mapToInt(i -> i.ranges().count()).sum()));
+        });
+        return out;
+    }
+}

@@ -1,0 +1,65 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.BatchItems;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Which items a user means. */
+public sealed interface Selection {
+    /** Codes as scanned, typed or pasted, one item each. Links to codes are read as codes; an SSCC or a unit's id stands for the unit's contents. */
+    record Codes(List<String> typed) implements Selection {
+        /** Most codes in one request. */
+        public static final int CODES_MAX = 10_000;
+
+        private static final int CODE_CHARACTERS = 20;
+
+        public Codes {
+            typed = typed.stream().filter(code -> !code.isBlank()).toList();
+        }
+
+        /** Reads a text with one or more codes in each line. A code that fills its line may contain blanks, as on labels. */
+        public static Codes of(String text) {
+            return new Codes(text.lines()
+                    .flatMap(line -> Arrays.stream(line.split("[,;]")))
+                    .flatMap(part -> isOne(part)
+                            ? Stream.of(part.trim())
+                            : Arrays.stream(part.trim().split("\\s+")))
+                    .toList());
+        }
+
+        private static boolean isOne(String part) {
+            // of several labels in a line, none may be taken for a lot or a query of the first
+            long labels = Arrays.stream(part.trim().split("\\s+"))
+                    .filter(word -> LabelText.of(word).serial().length() == CODE_CHARACTERS || Sscc.isMeant(word))
+                    .count();
+            return (labels <= 1
+                            && (Sscc.isMeant(part)
+                                    || LabelText.of(part).serial().length() == CODE_CHARACTERS))
+                    || part.replaceAll("\\s", "").length() <= CODE_CHARACTERS;
+        }
+    }
+
+    /** Items first…last (both included, counted from 0) of one batch. */
+    record Range(String ref, int first, int last) implements Selection {}
+
+    /** Several ranges that do not overlap, in any order. */
+    record OfRanges(List<Range> ranges) implements Selection {
+        /** Most batches in one request; each is looked up by itself. */
+        static final int BATCHES_MAX = 200;
+
+        /** The items as entries name them: ascending, with neighbours joined. */
+        public List<BatchItems> items() {
+            return Pieces.of(ranges.stream()
+                            .map(one -> new Pieces.Stretch(one.ref(), new Run.Span(one.first(), one.last())))
+                            .toList())
+                    .items();
+        }
+    }
+
+    /** A unit with its contents, by its id on the chain or by the SSCC on its label. */
+    record OfUnit(String unit) implements Selection {}
+}

@@ -1,0 +1,220 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Limits;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Finds the items of a selection, and the party as which this organisation acts for each brand. */
+@ApplicationScoped
+public class SelectionResolver {
+    private static final int ON_THE_WAY_MAX = 200;
+
+    /** So many ranges fit into the bytes of an entry also with the longest numbers. */
+    private static final int PORTION_RANGES_MAX = 1_500;
+
+    /** The contents of a unit: the batches of its items, and the number of items. */
+    private record Content(String unit, Set<String> refs, int count) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final VisibleCodes familiar;
+    private final UnitLabels labels;
+
+    @Inject
+    private Outbox outbox;
+
+    @Inject
+    private Projector projector;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    SelectionResolver(Databases databases, Organisations organisations, VisibleCodes familiar, UnitLabels labels) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.familiar = familiar;
+        this.labels = labels;
+    }
+
+    public ResolvedSelection gather(OrganisationId self, Selection selection) {
+        return selection instanceof Selection.OfUnit unit
+                ? units(self, List.of(unit.unit()))
+                : loose(self, selection, false);
+    }
+
+    /** The same for acts that may take several entries, so that any list of codes fits, however scattered. */
+    public ResolvedSelection inPortions(OrganisationId self, Selection selection) {
+        return selection instanceof Selection.Codes ? loose(self, selection, true) : gather(self, selection);
+    }
+
+    /** The same with the items of units in place of the units, each item once. */
+    public ResolvedSelection asItems(OrganisationId self, Selection selection) {
+        ResolvedSelection named = inPortions(self, selection);
+        List<BrandShare> shares = new ArrayList<>();
+        Pieces taken = Pieces.NONE;
+        for (BrandShare share : named.shares()) {
+            Pieces more = pieces(self, share).without(taken);
+            shares.addAll(portions(share, more));
+            taken = taken.or(more);
+        }
+        return new ResolvedSelection(shares, named.troubles());
+    }
+
+    /** The items of a unit in its place; the unit itself when one entry cannot name them. */
+    public BrandShare opened(OrganisationId self, BrandShare unit) {
+        List<BrandShare> items = portions(unit, pieces(self, unit));
+        return items.size() == 1 ? items.getFirst() : unit;
+    }
+
+    private Pieces pieces(OrganisationId self, BrandShare share) {
+        return share.goods() instanceof Goods.OfUnit unit
+                ? databases.of(
+                        self,
+                        session -> new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX))
+                                .pieces(unit.unit()))
+                : Pieces.ofItems(share.items());
+    }
+
+    private static List<BrandShare> portions(BrandShare share, Pieces pieces) {
+        return portions(share.party(), share.own(), share.products(), pieces);
+    }
+
+    private static List<BrandShare> portions(Party party, boolean own, Set<String> products, Pieces pieces) {
+        List<Pieces.Stretch> all = pieces.stretches();
+        List<BrandShare> portions = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += PORTION_RANGES_MAX) {
+            Pieces some = Pieces.of(all.subList(from, Math.min(all.size(), from + PORTION_RANGES_MAX)));
+            portions.add(new BrandShare(party, own, new Goods.Loose(some.items()), products, some.count()));
+        }
+        return portions;
+    }
+
+    private ResolvedSelection loose(OrganisationId self, Selection selection, boolean divisible) {
+        SelectedItems selected = SelectedItems.of(selection, self, familiar);
+        List<Recorded.Trouble> troubles = new ArrayList<>(selected.troubles());
+        List<BrandShare> shares = new ArrayList<>();
+        selected.byBrand().forEach((brand, share) -> {
+            if (divisible) {
+                shares.addAll(portions(
+                        party(self, brand), brand.equals(self), share.products(), Pieces.ofItems(share.items())));
+            } else if (fitsIntoOneEntry(share.items(), share.count())) {
+                shares.add(new BrandShare(
+                        party(self, brand),
+                        brand.equals(self),
+                        new Goods.Loose(share.items()),
+                        share.products(),
+                        share.count()));
+            } else {
+                troubles.add(new Recorded.Trouble("", "capture.too-much"));
+            }
+        });
+        if (!selected.units().isEmpty()) {
+            ResolvedSelection units = units(self, List.copyOf(selected.units()));
+            shares.addAll(units.shares());
+            troubles.addAll(units.troubles());
+        }
+        return new ResolvedSelection(shares, troubles);
+    }
+
+    private static boolean fitsIntoOneEntry(List<BatchItems> items, int count) {
+        return count <= Limits.ENTRY_ITEMS_MAX
+                && items.stream()
+                                .mapToInt(some -> some.ranges().ranges().size())
+                                .sum()
+                        <= Limits.ENTRY_RANGES_MAX;
+    }
+
+    private ResolvedSelection units(OrganisationId self, List<String> named) {
+        List<Recorded.Trouble> troubles = new ArrayList<>();
+        Map<String, BrandShare> known = units(self, named, troubles::add);
+        return new ResolvedSelection(List.copyOf(known.values()), troubles);
+    }
+
+    /** The unit with this id or SSCC, if this organisation may see it. */
+    public Optional<String> unit(OrganisationId self, String named) {
+        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+        return databases.of(self, session -> {
+            PackedGoods packed = new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX));
+            return labels.unit(session, named).filter(unit -> packed.isKnownTo(unit, own));
+        });
+    }
+
+    /** The units that this organisation may move, by the name that was given; faults of the others go to {@code wrong}. */
+    public Map<String, BrandShare> units(OrganisationId self, Collection<String> named, Consumer<Recorded.Trouble> wrong) {
+        Map<String, Content> contents = contents(self, named);
+        if (contents.size() < Set.copyOf(named).size()) {
+            // the read model may not have a very recent shipment yet
+            projector.follow(self);
+            contents = contents(self, named);
+        }
+        for (String name : named) {
+            if (!contents.containsKey(name)) {
+                wrong.accept(new Recorded.Trouble(name.trim(), "capture.unknown-unit"));
+            }
+        }
+        Map<String, Optional<IssuedItem>> batches = new HashMap<>();
+        Map<String, BrandShare> shares = new LinkedHashMap<>();
+        contents.forEach((name, content) -> {
+            List<IssuedItem> found = content.refs().stream()
+                    .flatMap(ref -> batches.computeIfAbsent(ref, r -> familiar.locateFirst(self, r)).stream())
+                    .toList();
+            if (found.isEmpty()) {
+                wrong.accept(new Recorded.Trouble(name.trim(), "capture.empty-unit"));
+            } else {
+                shares.put(name, share(self, content, found));
+            }
+        });
+        return shares;
+    }
+
+    private Map<String, Content> contents(OrganisationId self, Collection<String> named) {
+        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+        return databases.of(self, session -> {
+            Map<String, Content> contents = new LinkedHashMap<>();
+            PackedGoods packed = new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX));
+            for (String name : named) {
+                labels.unit(session, name)
+                        .filter(unit -> packed.isKnownTo(unit, own))
+                        .ifPresent(
+                                unit -> contents.put(name, new Content(unit, packed.refs(unit), packed.count(unit))));
+            }
+            return contents;
+        });
+    }
+
+    /** All goods in one unit are of one brand. */
+    private BrandShare share(OrganisationId self, Content content, List<IssuedItem> batches) {
+        OrganisationId brand = batches.get(0).brand();
+        return new BrandShare(
+                party(self, brand),
+                brand.equals(self),
+                Goods.unit(content.unit()),
+                batches.stream().map(IssuedItem::productId).collect(Collectors.toSet()),
+                content.count());
+    }
+
+    /** Visible codes belong to brands for which this organisation has a party, so there is one. */
+    private Party party(OrganisationId self, OrganisationId brand) {
+        return organisations.findParty(self, brand).orElseThrow();
+    }
+}

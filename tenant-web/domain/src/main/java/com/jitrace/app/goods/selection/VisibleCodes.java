@@ -1,0 +1,55 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads codes as one organisation may see them. Goods of brands for which it does not work give the same answer as codes that do not exist, so that
+ * an organisation cannot learn about other brands by recording events.
+ */
+@ApplicationScoped
+public class VisibleCodes {
+    private final CodeLookup decoding;
+    private final Organisations organisations;
+
+    @Inject
+    VisibleCodes(CodeLookup decoding, Organisations organisations) {
+        this.decoding = decoding;
+        this.organisations = organisations;
+    }
+
+    /** The items of these codes; codes that do not exist or that this organisation may not see are left out. */
+    public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
+        Set<OrganisationId> brands = brands(self);
+        Map<Code, IssuedItem> familiar = new LinkedHashMap<>(decoding.locate(codes));
+        familiar.values().removeIf(item -> !brands.contains(item.brand()));
+        return familiar;
+    }
+
+    /** The first item of a batch, if this organisation works for its brand. */
+    public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
+        return decoding.locateFirst(ref).filter(item -> brands(self).contains(item.brand()));
+    }
+
+    /** Visible codes that differ from a mistyped one by one typing error. */
+    public List<Code> nearest(OrganisationId self, String mistyped) {
+        return List.copyOf(locate(self, decoding.nearest(mistyped)).keySet());
+    }
+
+    private Set<OrganisationId> brands(OrganisationId self) {
+        return organisations.parties(self).stream().map(Party::tenant).collect(Collectors.toSet());
+    }
+}

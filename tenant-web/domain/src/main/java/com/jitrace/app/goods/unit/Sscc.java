@@ -1,0 +1,50 @@
+package com.jitrace.app.goods.unit;
+
+import com.jitrace.app.goods.code.LabelText;
+import java.util.Optional;
+
+/** The number on a logistic unit's label: 18 digits, the last a check digit (GS1 General Specifications 7.9.1). */
+public record Sscc(String value) {
+    public static final int DIGITS = 18;
+
+    public Sscc {
+        if (!fits(value)) {
+            throw new IllegalArgumentException("not an SSCC: " + value);
+        }
+    }
+
+    /** Reads typed or scanned text, with or without the application identifier (00), or a link. */
+    public static Optional<Sscc> read(String typed) {
+        return digits(typed).filter(Sscc::fits).map(Sscc::new);
+    }
+
+    /** Whether it has the form of an SSCC; the check digit may be wrong. */
+    public static boolean isMeant(String typed) {
+        return digits(typed).isPresent();
+    }
+
+    /** Adds the check digit to these 17 digits. */
+    public static Sscc withCheck(String digits) {
+        for (int check = 0; check < 10; check++) {
+            if (fits(digits + check)) {
+                return new Sscc(digits + check);
+            }
+        }
+        throw new IllegalArgumentException("not the first 17 digits of an SSCC: " + digits);
+    }
+
+    private static Optional<String> digits(String typed) {
+        return Optional.of(LabelText.of(typed).sscc()).filter(digits -> !digits.isEmpty());
+    }
+
+    private static boolean fits(String digits) {
+        if (!digits.matches("[0-9]{" + DIGITS + "}")) {
+            return false;
+        }
+        int sum = 0;
+        for (int i = 0; i < DIGITS; i++) {
+            sum += (digits.charAt(i) - '0') * (i % 2 == 0 ? 3 : 1);
+        }
+        return sum % 10 == 0;
+    }
+}

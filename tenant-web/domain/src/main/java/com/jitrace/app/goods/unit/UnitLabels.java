@@ -1,0 +1,117 @@
+package com.jitrace.app.goods.unit;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** The labels of units. An organisation finds a unit by its SSCC if it packed the unit or was the addressee of its shipment. */
+@ApplicationScoped
+public class UnitLabels {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Clock clock;
+
+    @Inject
+    UnitLabels(Databases databases, Organisations organisations, Clock clock) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.clock = clock;
+    }
+
+    /** The unit with this id (32 hex digits) or with this SSCC on its label; the newest one, if a number was used again. */
+    public Optional<String> unit(Session session, String named) {
+        String tidy = named.trim().toLowerCase(java.util.Locale.ROOT);
+        if (tidy.matches("[0-9a-f]{32}")) {
+            return Optional.of(tidy);
+        }
+        return Sscc.read(named)
+                .flatMap(sscc -> session.createQuery(
+                                "from UnitLabel l where l.sscc = :sscc order by l.createdAt desc", UnitLabel.class)
+                        .setParameter("sscc", sscc.value())
+                        .setMaxResults(1)
+                        .uniqueResultOptional()
+                        .map(UnitLabel::unitId));
+    }
+
+    /** The SSCC on a unit's label, if this organisation knows it. */
+    public Optional<String> sscc(Session session, String unit) {
+        return Optional.ofNullable(session.find(UnitLabel.class, unit)).map(UnitLabel::sscc);
+    }
+
+    /** Whether a unit got this number within the year for which GS1 forbids to use it again. */
+    public boolean isRecent(Session session, Sscc sscc) {
+        return unit(session, sscc.value())
+                .filter(unit -> session.find(UnitLabel.class, unit).createdAt()
+                        > clock.millis() - Duration.ofDays(365).toMillis())
+                .isPresent();
+    }
+
+    public void keep(Session session, String unit, Sscc sscc) {
+        if (session.find(UnitLabel.class, unit) == null) {
+            session.persist(new UnitLabel(unit, sscc, clock.millis()));
+        }
+    }
+
+    /** A copied number must not hide a unit that is in use here, so its label counts as the older one. */
+    private void keepOfSender(Session session, String unit, Sscc sscc) {
+        if (session.find(UnitLabel.class, unit) == null) {
+            long since = unit(session, sscc.value())
+                    .filter(first -> isRecent(session, sscc)
+                            && !new Units(session).contents(first).isEmpty())
+                    .map(first -> session.find(UnitLabel.class, first).createdAt() - 1)
+                    .orElseGet(clock::millis);
+            session.persist(new UnitLabel(unit, sscc, since));
+        }
+    }
+
+    /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
+    public void tell(OrganisationId sender, List<String> sent, String toParty) {
+        if (sent.isEmpty()) {
+            return;
+        }
+        List<UnitLabel> known = databases.of(
+                sender,
+                session -> session
+                        .byMultipleIds(UnitLabel.class)
+                        .multiLoad(sent.stream()
+                                .flatMap(unit -> new Units(session).within(unit).stream())
+                                .distinct()
+                                .toList())
+                        .stream()
+                        .filter(Objects::nonNull)
+                        .toList());
+        if (known.isEmpty()) {
+            return;
+        }
+        organisations
+                .partyById(toParty)
+                .ifPresent(party -> databases.of(party.organisation(), session -> {
+                    known.forEach(label -> keepOfSender(session, label.unitId(), new Sscc(label.sscc())));
+                    return true;
+                }));
+    }
+
+    /** Whether the organisation with these parties may see a unit's contents: it holds the unit, is its addressee, or may see items in it. */
+    public static boolean concerns(Session session, PackedUnit unit, Set<String> own) {
+        Units units = new Units(session);
+        List<PackedUnit> around = units.around(unit.id());
+        PackedUnit top = around.get(around.size() - 1);
+        return own.contains(top.custody().custodian())
+                || own.contains(top.custody().addressee())
+                || units.contents(unit.id()).stream()
+                        .map(ItemRun::run)
+                        .anyMatch(run -> !run.state().status().isEmpty());
+    }
+}

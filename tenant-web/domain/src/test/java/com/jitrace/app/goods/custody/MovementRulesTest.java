@@ -1,0 +1,167 @@
+package com.jitrace.app.goods.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Pack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.Unpack;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MovementRulesTest {
+    private static final String REF = "T2B75";
+    private static final String BRAND = "b".repeat(32);
+    private static final String SHOP = "5".repeat(32);
+    private static final String CASE = "c".repeat(32);
+    private static final String PALLET = "a".repeat(32);
+    private static final Details HERE = Details.none().withPlace(Place.of("DE-HH"));
+
+    private final Map<String, ExpectedGoods.UnitState> units = new HashMap<>();
+    private final ExpectedGoods goods = new ExpectedGoods(id -> Optional.ofNullable(units.get(id)));
+
+    @Test
+    void whatIsNotReleasedYetIsNamedByItsStretch() {
+        know(0, 9, issued());
+        know(10, 19, heldBy(BRAND));
+        assertThat(brand("ship", 5, 12)).containsExactly("T2B75/5-9 NOT_RELEASED");
+        assertThat(brand("release", 5, 12)).containsExactly("T2B75/10-12 RELEASED");
+        assertThat(brand("pack", 9, 9)).containsExactly("T2B75/9 NOT_RELEASED");
+    }
+
+    @Test
+    void anOwnStepThatIsOnItsWayCountsAsDone() {
+        know(0, 99, issued());
+        on(BRAND, new Release(items(0, 49), Optional.empty(), HERE));
+        assertThat(brand("ship", 0, 49)).isEmpty();
+        assertThat(brand("ship", 0, 50)).containsExactly("T2B75/50 NOT_RELEASED");
+        on(BRAND, new Ship(items(0, 9), SHOP, HERE));
+        assertThat(brand("sell", 8, 11)).containsExactly("T2B75/8-9 UNDER_WAY " + SHOP);
+        on(BRAND, new Sell(items(20, 20), HERE));
+        assertThat(brand("sell", 20, 20)).containsExactly("T2B75/20 SOLD");
+        assertThat(brand("return", 20, 21)).containsExactly("T2B75/21 NOT_SOLD");
+    }
+
+    @Test
+    void whatAnOwnStepChangesInAnUnforeseenWayIsLeftToTheValidators() {
+        know(0, 9, heldBy(BRAND).withStatus(ItemState.SOLD));
+        on(BRAND, new Correct(items(0, 4), new EntryName("0".repeat(64), 0), HERE));
+        assertThat(brand("sell", 0, 9)).containsExactly("T2B75/5-9 SOLD");
+    }
+
+    @Test
+    void aHolderIsToldWhatHeMayNotTouch() {
+        know(0, 9, heldBy(SHOP));
+        know(10, 19, heldBy(BRAND).withAddressee(SHOP));
+        assertThat(shop("sell", 0, 25)).containsExactly("T2B75/10-19 TO_RECEIVE", "T2B75/20-25 NOT_HELD");
+        assertThat(shop("receive", 0, 25)).containsExactly("T2B75/0-9 HELD", "T2B75/20-25 NOT_SENT");
+        on(SHOP, new Receive(items(10, 19), HERE));
+        assertThat(shop("sell", 10, 19)).isEmpty();
+    }
+
+    @Test
+    void whatAPartnerWasNotToldIsNotHeldAgainstIt() {
+        know(0, 9, heldBy(BRAND).withStatus(ItemState.SOLD));
+        assertThat(shop("return", 0, 19))
+                .as("sold elsewhere, brought back here")
+                .isEmpty();
+        assertThat(shop("release", 0, 19)).as("made for the brand").isEmpty();
+    }
+
+    @Test
+    void aPackedItemIsWhereItsOutermostUnitIs() {
+        units.put(PALLET, unit(BRAND, SHOP, ""));
+        units.put(CASE, unit(BRAND, "", PALLET));
+        know(0, 9, heldBy(BRAND).withUnit(CASE));
+        assertThat(brand("sell", 0, 0)).containsExactly("T2B75/0 UNDER_WAY " + SHOP);
+        assertThat(shop("receive", 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
+        assertThat(shop().unit("receive", CASE, "")).map(Hindrance::why).contains(Obstacle.PACKED);
+        assertThat(shop().unit("receive", PALLET, "")).isEmpty();
+        on(SHOP, new Receive(Goods.unit(PALLET), HERE));
+        assertThat(shop("sell", 0, 0)).isEmpty();
+        assertThat(shop("pack", 0, 0)).containsExactly("T2B75/0 PACKED " + CASE);
+    }
+
+    @Test
+    void aCaseGoesOntoAPalletOnceAndComesOffItThere() {
+        know(0, 9, heldBy(BRAND));
+        on(BRAND, new Pack(CASE, Packing.Contents.of((Goods.Loose) items(0, 9)), HERE));
+        assertThat(brand().unit("pack", CASE, "")).isEmpty();
+        on(BRAND, new Pack(PALLET, Packing.Contents.of(CASE), HERE));
+        assertThat(brand().unit("pack", CASE, "")).map(Hindrance::other).contains(PALLET);
+        assertThat(brand().unit("ship", CASE, ""))
+                .as("a brand's case comes off its pallet first")
+                .isEmpty();
+        assertThat(brand().unit("unpack", CASE, PALLET)).isEmpty();
+        assertThat(brand("unpack", 0, 0))
+                .as("it is in the case, not on the pallet")
+                .containsExactly("T2B75/0 NOT_INSIDE " + PALLET);
+        on(BRAND, new Unpack(PALLET, Packing.Contents.of(CASE), HERE));
+        assertThat(brand().unit("pack", CASE, "")).isEmpty();
+    }
+
+    private MovementRules brand() {
+        return new MovementRules(goods, BRAND, true);
+    }
+
+    private MovementRules shop() {
+        return new MovementRules(goods, SHOP, false);
+    }
+
+    private List<String> brand(String act, int first, int last) {
+        return told(brand(), act, first, last);
+    }
+
+    private List<String> shop(String act, int first, int last) {
+        return told(shop(), act, first, last);
+    }
+
+    private static List<String> told(MovementRules rules, String act, int first, int last) {
+        List<BatchItems> items = List.of(new BatchItems(REF, Ranges.of(first, last)));
+        return rules.items(act, items, act.equals("unpack") ? PALLET : "").stream()
+                .map(one -> (one.goods() + " " + one.why() + " " + one.other()).trim())
+                .toList();
+    }
+
+    private void know(int first, int last, ItemState state) {
+        goods.know(REF, List.of(new Run(first, last, state)));
+    }
+
+    private void on(String author, Statement statement) {
+        goods.expect(author, statement);
+    }
+
+    private static Goods items(int first, int last) {
+        return Goods.items(REF, Ranges.of(first, last));
+    }
+
+    private static ItemState issued() {
+        return ItemState.UNTOLD.withStatus(ItemState.ISSUED);
+    }
+
+    private static ItemState heldBy(String party) {
+        return ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian(party);
+    }
+
+    private static ExpectedGoods.UnitState unit(String custodian, String addressee, String inside) {
+        return new ExpectedGoods.UnitState(new ItemState.Custody(custodian, addressee, ""), inside, true);
+    }
+}

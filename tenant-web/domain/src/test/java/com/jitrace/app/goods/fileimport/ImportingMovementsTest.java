@@ -1,0 +1,218 @@
+package com.jitrace.app.goods.fileimport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.custody.KnownItems;
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Act;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ImportingMovementsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
+    private final MovingItems moving = APPLICATION.the(MovingItems.class);
+
+    private ImportingMovements.DryRun read(String act, String text) {
+        return (ImportingMovements.DryRun) importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC);
+    }
+
+    private int recorded(String act, String text) {
+        ImportingMovements.DryRun run = read(act, text);
+        assertThat(run.faults()).isEmpty();
+        return ((ImportingMovements.Receipt) importing.commit(run.id(), false)).items();
+    }
+
+    private static String status(TestChannel wine, String ref, int index) {
+        return wine.asBrand(() -> APPLICATION.the(KnownItems.class).find(ref, index))
+                .orElseThrow()
+                .state()
+                .status();
+    }
+
+    private static PackingItems.Packed pack(TestChannel wine, int first, String sscc) {
+        return wine.asBrand(() -> APPLICATION
+                .the(PackingItems.class)
+                .pack(wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty()));
+    }
+
+    @Test
+    void casesAreShippedToAPartnerByNameAndReceivedAndSoldByTheirLabels() {
+        TestChannel wine = TestChannel.of("Wine in cases");
+        String one = Sscc.withCheck("39506000000002501").value();
+        String other = Sscc.withCheck("39506000000002502").value();
+        pack(wine, 0, one);
+        assertThat(pack(wine, 6, one).toString()).contains("capture.sscc-in-use");
+        pack(wine, 6, other);
+        APPLICATION.settle();
+        String name = APPLICATION.the(Partners.class).all(wine.brand().id()).stream()
+                .filter(partner -> partner.partyId().equals(wine.shop().party(wine.brand())))
+                .findFirst()
+                .orElseThrow()
+                .name();
+        String file = "SSCC;Partner;Region\n]C100%s;%3$s;Hessen\n%s;%3$s;Hessen"
+                .formatted(one, other, name.toUpperCase(Locale.ROOT));
+        assertThat(wine.asBrand(() -> recorded("ship", file))).isEqualTo(12);
+        APPLICATION.settle();
+        assertThat(wine.asShop(() -> recorded("receive", file))).isEqualTo(12);
+        APPLICATION.settle();
+        String sale = "code,region\n" + one + ",DE-HH\n";
+        ImportingMovements.DryRun twice = wine.asShop(() -> read("sell", sale + wine.code(1) + ",DE-HH"));
+        assertThat(twice.faults()).extracting(RowFault::code).containsExactly("UNIT_TWICE");
+        assertThat(twice.preview().notes()).contains(Sentence.of("table.opened", one));
+        assertThat(wine.asShop(() -> recorded("sell", sale))).isEqualTo(6);
+        wine.sell(new Selection.Codes(List.of(other, wine.code(7))));
+        assertThat(List.of(0, 5, 6, 11, 12))
+                .map(index -> status(wine, wine.ref(), index))
+                .containsExactly("sold", "sold", "sold", "sold", "released");
+    }
+
+    @Test
+    void aSaleKeepsItsDayWithoutACityAndACityIsOneLine() {
+        TestChannel wine = TestChannel.of("Wine of an earlier day");
+        String day = LocalDate.ofInstant(APPLICATION.clock().instant(), ZoneOffset.UTC)
+                .minusDays(2)
+                .toString();
+        String file = "code,region,city,date\n%s,DE-HE,,%3$s\n%s,DE-HE,\"Bad\r\nVilbel\",%3$s"
+                .formatted(wine.code(0), wine.code(1), day);
+        assertThat(wine.asBrand(() -> recorded("sell", file))).isEqualTo(2);
+        APPLICATION.settle();
+        assertThat(List.of(0, 1))
+                .map(index -> APPLICATION
+                        .the(Verifying.class)
+                        .verify(wine.code(index))
+                        .sale()
+                        .orElseThrow())
+                .containsExactly(new Verdict.Sale(day, "", "DE-HE"), new Verdict.Sale(day, "Bad Vilbel", "DE-HE"));
+    }
+
+    @Test
+    void scatteredCodesAreDividedIntoEntriesAndAnotherKeyboardIsNamed() {
+        TestChannel wine = TestChannel.of("Scattered wine");
+        OrganisationId brand = wine.brand().id();
+        String ref = wine.brand().codes(wine.product(), 8_400);
+        List<Code> codes = APPLICATION
+                .the(Databases.class)
+                .of(brand, session -> APPLICATION.the(CodeLookup.class).codes(session, brand, ref, 0, 8_399));
+        ResolvedSelection some = APPLICATION
+                .the(SelectionResolver.class)
+                .asItems(
+                        brand,
+                        new Selection.Codes(IntStream.range(0, 4_200)
+                                .mapToObj(i -> codes.get(2 * i).value())
+                                .toList()));
+        assertThat(some.troubles()).isEmpty();
+        assertThat(some.shares()).extracting(BrandShare::count).containsExactly(1_500, 1_500, 1_200);
+        String swapped = codes.stream()
+                .map(Code::value)
+                .filter(code ->
+                        !code.equals(swapped(code)) && Code.read(swapped(code)).isEmpty())
+                .map(ImportingMovementsTest::swapped)
+                .findFirst()
+                .orElseThrow();
+        assertThat(wine.asBrand(() -> moving.sell(new Selection.Codes(List.of(swapped)), TestChannel.LYON))
+                        .toString())
+                .contains("capture.keyboard");
+        assertThat(wine.asBrand(() -> read("release", "code\n" + swapped)).faults())
+                .extracting(RowFault::textKey)
+                .containsExactly("capture.keyboard");
+    }
+
+    @Test
+    void aPlaceOutsideTheAuthorisationIsAFaultOfItsCellThatNamesWhatIsAllowed() {
+        TestChannel wine = TestChannel.of("Wine for the north");
+        TestOrganisation north = TestOrganisation.partner(APPLICATION, "North", wine.brand());
+        long now = APPLICATION.clock().millis();
+        for (String country : List.of("DK", "DE")) {
+            wine.asBrand(() -> APPLICATION
+                    .the(Authorising.class)
+                    .authorise(
+                            north.party(wine.brand()),
+                            new Authorising.Scope(
+                                    Set.of(Act.RECEIVE),
+                                    Set.of("*"),
+                                    Set.of(country),
+                                    now,
+                                    now + Duration.ofDays(1).toMillis())));
+        }
+        APPLICATION.settle();
+        TestChannel.certified(
+                wine.asBrand(() -> moving.ship(wine.items(0, 1), north.party(wine.brand()), Optional.empty())));
+
+        ImportingMovements.DryRun run = north.as(
+                Role.DISTRIBUTOR,
+                () -> read("receive", "code,region\n" + wine.code(0) + ",US-NY\n" + wine.code(1) + ","));
+
+        assertThat(run.faults())
+                .extracting(RowFault::column, RowFault::value, RowFault::code)
+                .containsExactly(tuple("region", "US-NY", "AUTH_REGION"), tuple("region", "", "AUTH_REGION"));
+        assertThat(sentence(run.faults().getFirst(), run.file()))
+                .contains("does not cover this region", "Germany; Denmark");
+        assertThat(sentence(run.faults().getLast(), run.file())).contains("A region is needed", "Germany; Denmark");
+        ImportingMovements.Outcome mended = north.as(
+                Role.DISTRIBUTOR,
+                () -> importing.mend(run.id(), List.of(new ImportingMovements.Cell(1, "region", "DE-HH"))));
+        assertThat(((ImportingMovements.DryRun) mended).good()).isEqualTo(1);
+    }
+
+    @Test
+    void theRowsThatWereLeftOutAreNamedAndDownloadedAfterTheCommit() {
+        TestChannel wine = TestChannel.of("Wine with faults");
+        String file = "code,region,time\n%1$s,DE-HH,\n%1$s,DE-HH,\n%2$s,DE-HH,\n%3$s,DE-HH,yesterday"
+                .formatted(wine.code(0), wine.code(1).substring(0, 15), wine.code(2));
+        String id = wine.asBrand(() -> read("sell", file)).id();
+
+        wine.asBrand(() -> importing.commit(id, true));
+        APPLICATION.settle();
+
+        assertThat(((ImportingMovements.Receipt) wine.asBrand(() -> importing.look(id))).leftOut())
+                .containsExactly(3, 4, 5);
+        assertThat(wine.asBrand(() -> importing.badRows(id, ImportingMovementsTest::sentence))
+                        .orElseThrow()
+                        .lines()
+                        .skip(1))
+                .satisfiesExactly(
+                        row -> assertThat(row).contains("stands in row 2 already"),
+                        row -> assertThat(row).contains("has 15 characters, but a code has 20"),
+                        row -> assertThat(row).contains("YYYY-MM-DD hh:mm"));
+    }
+
+    private static String sentence(RowFault fault, ImportFile file) {
+        return fault.sentence(Texts.in(Language.ENGLISH), file, party -> party);
+    }
+
+    private static String swapped(String code) {
+        return code.replace('Y', '_').replace('Z', 'Y').replace('_', 'Z');
+    }
+}

@@ -1,0 +1,79 @@
+package com.jitrace.app.goods.packing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordedGoods;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.insight.stock.ListingUnits;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PackingIntoCasesTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final TestChannel wine = TestChannel.of("Wine off the line");
+
+    private PackingIntoCases.Outcome pack(Selection.Range items, int each, boolean pallet) {
+        return wine.asBrand(() -> APPLICATION
+                .the(PackingIntoCases.class)
+                .pack(new PackingIntoCases.Line(items, "", each, pallet), Optional.of(TestChannel.LYON)));
+    }
+
+    private List<OutboxRow> newest(int rows) {
+        return APPLICATION.the(Outbox.class).newest(wine.brand().id(), rows);
+    }
+
+    @Test
+    void aHundredCasesAndTheirPalletAreOneRecordThatNamesThePallet() {
+        String ref = wine.brand().codes(wine.product(), 600);
+
+        PackingIntoCases.Packed packed = (PackingIntoCases.Packed) pack(new Selection.Range(ref, 0, 597), 6, true);
+        APPLICATION.settle();
+
+        assertThat(packed).isEqualTo(new PackingIntoCases.Packed(598, 100, packed.pallet()));
+        assertThat(newest(2))
+                .extracting(OutboxRow::subject, OutboxRow::state)
+                .containsExactly(tuple("pack", OutboxRow.State.FINAL), tuple("release", OutboxRow.State.FINAL));
+        assertThat(wine.asBrand(() -> APPLICATION.the(ListingUnits.class).page("", 1))
+                        .rows())
+                .extracting(ListingUnits.UnitRow::cases, ListingUnits.UnitRow::items)
+                .contains(tuple(100, Map.of(ref, 598L)));
+        long record = newest(1).getFirst().id();
+        assertThat(wine.asBrand(() -> APPLICATION.the(RecordedGoods.class).of(List.of(record))))
+                .isEqualTo(Map.of(record, new RecordedGoods.About(List.of(packed.pallet()), 1, List.of(ref), 598)));
+    }
+
+    @Test
+    void aLotForReleasedItemsIsRefusedWithTheWayOut() {
+        PackingIntoCases.Line line = new PackingIntoCases.Line(wine.items(0, 5), "L-9", 6, false);
+
+        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped)
+                wine.asBrand(() -> APPLICATION.the(PackingIntoCases.class).pack(line, Optional.of(TestChannel.LYON)));
+
+        assertThat(stopped.troubles())
+                .extracting(Recorded.Trouble::code)
+                .containsExactly("capture.released", "cases.lot-too-late");
+    }
+
+    @Test
+    void noCaseIsPackedWhenSomeItemsAreInACaseAlready() {
+        assertThat(pack(wine.items(6, 11), 6, false)).isEqualTo(new PackingIntoCases.Packed(6, 1, ""));
+        long before = newest(1).getFirst().id();
+
+        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) pack(wine.items(0, 17), 6, true);
+
+        assertThat(stopped.troubles())
+                .extracting(Recorded.Trouble::subject, Recorded.Trouble::code)
+                .containsExactly(tuple(wine.ref() + "/6-11", "capture.packed"));
+        assertThat(newest(1).getFirst().id()).isEqualTo(before);
+        APPLICATION.settle();
+    }
+}
