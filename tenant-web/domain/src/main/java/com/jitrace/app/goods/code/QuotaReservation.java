@@ -62,7 +62,7 @@ public class QuotaReservation {
      * choose the same one at once, the chain refuses the second. Refused while the network certifies no blocks, except for background jobs.
      */
     public String unusedRef() {
-        if (!user.isInBackground()) {
+        if (user.origin().isRefusedAtStandstill()) {
             entrance.mustBeOpen();
         }
         String ref = newRef();

@@ -6,11 +6,12 @@ import jakarta.security.enterprise.SecurityContext;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The signed-in user of this request, from the container's security context. Background work sets its user with {@link #actAs}. */
+/** The signed-in user of this request, from the container's security context. Work without a session sets its user with {@link #actAs}. */
 @RequestScoped
 public class CurrentUser {
     private @Nullable SecurityContext security;
     private @Nullable SignedIn named;
+    private WorkOrigin origin = WorkOrigin.REQUEST;
 
     @Inject
     CurrentUser(SecurityContext security) {
@@ -35,13 +36,13 @@ public class CurrentUser {
         return who().orElseThrow(() -> new NotAllowed("sign in first"));
     }
 
-    /** Sets the user of this request context, for work without a session (demo data, jobs). */
-    public void actAs(SignedIn actor) {
+    /** Sets the user of this request context, and where the work comes from. */
+    public void actAs(SignedIn actor, WorkOrigin from) {
         named = actor;
+        origin = from;
     }
 
-    /** Whether start-up work or a job is running here; its decision was taken earlier. */
-    public boolean isInBackground() {
-        return named != null;
+    public WorkOrigin origin() {
+        return origin;
     }
 }

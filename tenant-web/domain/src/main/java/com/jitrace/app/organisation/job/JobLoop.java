@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -146,7 +147,7 @@ public class JobLoop implements Runnable {
                 ledger.fail(organisation, job, "job.nobody", job.createdByName());
                 return;
             }
-            user.actAs(actor.get());
+            user.actAs(actor.get(), WorkOrigin.ACCEPTED_JOB);
             work(actor.get(), job);
         } finally {
             if (opened) {

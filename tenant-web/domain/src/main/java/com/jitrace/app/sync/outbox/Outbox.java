@@ -63,7 +63,7 @@ public class Outbox {
             String subject,
             SignedIn by,
             List<? extends Statement> statements) {
-        if (!user.isInBackground()) {
+        if (user.origin().isRefusedAtStandstill()) {
             entrance.mustBeOpen();
         }
         return store(

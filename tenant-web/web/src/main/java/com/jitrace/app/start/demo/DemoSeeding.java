@@ -5,6 +5,7 @@ import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Newcomer;
@@ -191,7 +192,7 @@ public class DemoSeeding {
 
     private <T> T as(String login, Supplier<T> work) {
         SignedIn actor = accounts.byLogin(login).orElseThrow();
-        user.actAs(actor);
+        user.actAs(actor, WorkOrigin.ACCEPTED_JOB);
         return work.get();
     }
 
