@@ -6,7 +6,6 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -25,7 +24,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +48,7 @@ public class CommittingImport {
     @Inject
     private PackingRows packing;
 
-    @Inject
-    private UnitLabels labels;
+    
 
     @Inject
     private Partners partners;
@@ -104,9 +101,7 @@ public class CommittingImport {
         if (file.act().equals("ship") && !mayShip(work)) {
             return new ImportingMovements.NotTaken("partners.not-for-shipping");
         }
-        Map<String, List<String>> shipped = new HashMap<>();
-        ImportingMovements.Outcome outcome = databases.of(who.organisation(), session -> {
-            shipped.clear();
+        return databases.of(who.organisation(), session -> {
             first.accept(session);
             MovementImport row =
                     session.find(MovementImport.class, file.id(), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
@@ -115,12 +110,8 @@ public class CommittingImport {
                 return earlier.get();
             }
             row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
-            return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work, shipped);
+            return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work);
         });
-        if (outcome instanceof ImportingMovements.Receipt) {
-            shipped.forEach((to, sent) -> labels.tell(who.organisation(), sent, to));
-        }
-        return outcome;
     }
 
     /**
@@ -167,9 +158,9 @@ public class CommittingImport {
         }
     }
 
-    /** @param shipped gets the shipped units by addressee, which must learn their labels */
+    
     private ImportingMovements.Outcome write(
-            Session session, MovementImport row, Work work, Map<String, List<String>> shipped) {
+            Session session, MovementImport row, Work work) {
         Map<Group, List<ImportCheck.Good>> groups = work.rows().stream()
                 .collect(Collectors.groupingBy(
                         good -> new Group(good.where(), good.at(), good.other()),
@@ -183,13 +174,7 @@ public class CommittingImport {
                     entries,
                     new Recording.Act(row.act(), group.where(), group.at()),
                     work.shares(one.getValue()),
-                    (share, details) -> {
-                        if (row.act().equals("ship") && share.goods() instanceof Goods.OfUnit unit) {
-                            shipped.computeIfAbsent(group.other(), to -> new ArrayList<>())
-                                    .add(unit.unit());
-                        }
-                        return List.of(movement(row.act(), share.goods(), group.other(), details));
-                    });
+                    (share, details) -> List.of(movement(row.act(), share.goods(), group.other(), details)));
             if (refused.isPresent()) {
                 return new ImportingMovements.NotTaken(refused.get());
             }

@@ -11,7 +11,6 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -27,7 +26,6 @@ import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +49,7 @@ public class MovingItems {
     private final Databases databases;
     private final SelectionResolver gathering;
     private final Recording recording;
-    private final UnitLabels labels;
+    
     private final CurrentUser user;
 
     @Inject
@@ -77,12 +75,12 @@ public class MovingItems {
             Databases databases,
             SelectionResolver gathering,
             Recording recording,
-            UnitLabels labels,
+            
             CurrentUser user) {
         this.databases = databases;
         this.gathering = gathering;
         this.recording = recording;
-        this.labels = labels;
+        
         this.user = user;
     }
 
@@ -176,19 +174,10 @@ public class MovingItems {
         if (!gathered.shares().stream().allMatch(share -> partners.mayShip(share.party(), toParty))) {
             return refused("", "partners.not-for-shipping");
         }
-        List<String> units = new ArrayList<>();
-        Recorded recorded = databases.of(who.organisation(), session -> {
-            units.clear();
+        return databases.of(who.organisation(), session -> {
             List<BrandShare> shares = opened == Opened.WHOLE ? whole(session, gathered.shares()) : gathered.shares();
-            return recording.write(session, who, recording.now(SHIP, where), shares, (share, details) -> {
-                if (share.goods() instanceof Goods.OfUnit unit) {
-                    units.add(unit.unit());
-                }
-                return List.of(new Ship(share.goods(), toParty, details));
-            });
+            return recording.write(session, who, recording.now(SHIP, where), shares, (share, details) -> List.of(new Ship(share.goods(), toParty, details)));
         });
-        labels.tell(who.organisation(), units, toParty);
-        return recorded;
     }
 
     private List<BrandShare> whole(Session session, List<BrandShare> shares) {

@@ -77,10 +77,7 @@ public class UnitLabels {
     }
 
     /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
-    public void tell(OrganisationId sender, List<String> sent, String toParty) {
-        if (sent.isEmpty()) {
-            return;
-        }
+    void copy(OrganisationId sender, List<String> sent, String toParty) {
         List<UnitLabel> known = databases.of(
                 sender,
                 session -> session

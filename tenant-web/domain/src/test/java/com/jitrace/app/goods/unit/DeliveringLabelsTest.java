@@ -1,0 +1,39 @@
+package com.jitrace.app.goods.unit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DeliveringLabelsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final String SSCC = Sscc.withCheck("40614141000000077").value();
+
+    @Test
+    void theAddresseeLearnsTheLabelThoughNothingReachedItWithTheDecision() {
+        TestChannel wine = TestChannel.of("Labelled wine");
+        Databases databases = APPLICATION.the(Databases.class);
+        PackingItems packing = APPLICATION.the(PackingItems.class);
+        MovingItems moving = APPLICATION.the(MovingItems.class);
+        wine.asBrand(() -> packing.pack(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty()));
+        APPLICATION.settle();
+        wine.asBrand(() -> moving.ship(new Selection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty()));
+        // what a crash right after the commit leaves
+        databases.of(wine.shop().id(), session -> {
+            Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);
+            return true;
+        });
+
+        APPLICATION.settle();
+
+        Optional<String> unit = databases.of(wine.shop().id(), session -> APPLICATION.the(UnitLabels.class).unit(session, SSCC));
+        assertThat(unit).isPresent();
+    }
+}
