@@ -6,6 +6,7 @@ import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.goods.movement.PackingItems;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabels;
@@ -37,7 +38,7 @@ class BetweenOrganisationsIT {
     private static final TestChannel WINE = TestChannel.of("Walled");
     private static final TestOrganisation RIVAL = TestOrganisation.brand(APPLICATION, "Rival");
     private static final String CODE = "partners.not-for-shipping";
-    private static final Recorded REFUSED = new Recorded.NotRecorded(List.of(new Recorded.Trouble("", CODE)));
+    private static final Recorded REFUSED = new Recorded.NotRecorded(List.of(new Refusal("", CODE)));
 
     @Test
     void goodsGoOnlyToThoseWhomTheBrandLetsThePartnerSee() {
@@ -108,13 +109,13 @@ class BetweenOrganisationsIT {
         Supplier<AsBuilt> compare = () -> APPLICATION
                 .the(AssemblingItems.class)
                 .compare(new AssemblingItems.Scanned(WINE.code(5), List.of(), List.of()), true);
-        assertThat(WINE.shop().as(Role.CLERK, compare).troubles())
-                .extracting(Recorded.Trouble::code)
+        assertThat(WINE.shop().as(Role.CLERK, compare).refusals())
+                .extracting(Refusal::code)
                 .as("the holder's answer comes from the bill")
                 .contains("assembly.no-bill");
         WINE.sell(WINE.items(5, 5));
-        assertThat(WINE.shop().as(Role.CLERK, compare).troubles())
-                .extracting(Recorded.Trouble::code)
+        assertThat(WINE.shop().as(Role.CLERK, compare).refusals())
+                .extracting(Refusal::code)
                 .containsExactly("assembly.item-not-here");
     }
 

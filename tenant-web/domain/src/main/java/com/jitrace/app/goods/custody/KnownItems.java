@@ -18,7 +18,7 @@ import java.util.Optional;
 @ApplicationScoped
 public class KnownItems {
     private final Databases databases;
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final ReadModel model;
     private final CurrentUser user;
 
@@ -26,22 +26,22 @@ public class KnownItems {
     private RecalledGoods recalled;
 
     @Inject
-    KnownItems(Databases databases, CodeLookup decoding, ReadModel model, CurrentUser user) {
+    KnownItems(Databases databases, CodeLookup codeLookup, ReadModel model, CurrentUser user) {
         this.databases = databases;
-        this.decoding = decoding;
+        this.codeLookup = codeLookup;
         this.model = model;
         this.user = user;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String typed) {
-        return known(LabelText.code(typed).flatMap(decoding::locate));
+        return known(LabelText.code(typed).flatMap(codeLookup::locate));
     }
 
     /** The item with this index in a batch, counted from 0. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String ref, int index) {
-        return known(decoding.locate(ref, index));
+        return known(codeLookup.locate(ref, index));
     }
 
     private Optional<KnownItem> known(Optional<IssuedItem> located) {

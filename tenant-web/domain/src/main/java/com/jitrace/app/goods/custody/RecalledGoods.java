@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.account.Allowed;
@@ -67,7 +67,7 @@ public class RecalledGoods {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final ReadModel model;
     private final Outbox outbox;
 
@@ -76,10 +76,10 @@ public class RecalledGoods {
 
     @Inject
     RecalledGoods(
-            Databases databases, Organisations organisations, VisibleCodes familiar, ReadModel model, Outbox outbox) {
+            Databases databases, Organisations organisations, VisibleCodes visibleCodes, ReadModel model, Outbox outbox) {
         this.databases = databases;
         this.organisations = organisations;
-        this.familiar = familiar;
+        this.visibleCodes = visibleCodes;
         this.model = model;
         this.outbox = outbox;
     }
@@ -111,18 +111,18 @@ public class RecalledGoods {
     }
 
     /** The recalled items of a share; the caller has checked that the organisation holds them. */
-    public List<Hindrance> among(OrganisationId self, BrandShare share) {
+    public List<BlockedGoods> among(OrganisationId self, BrandShare share) {
         List<Hull> hulls = share.items().stream()
                 .flatMap(items -> hull(self, items).stream())
                 .toList();
-        List<Hindrance> all = new ArrayList<>();
+        List<BlockedGoods> all = new ArrayList<>();
         for (Flagged flag : flagged(share.party().tenant(), hulls)) {
             for (BatchItems some : share.items()) {
                 if (some.batch().equals(flag.hull().batch().ref())) {
                     some.ranges().ranges().stream()
                             .flatMap(range -> flag.span().and(new Run.Span(range.first(), range.last())).stream())
-                            .map(both -> new Hindrance(
-                                    Obstacle.RECALLED,
+                            .map(both -> new BlockedGoods(
+                                    BlockReason.RECALLED,
                                     NamedGoods.items(some.batch(), both.first(), both.last()),
                                     flag.words().reason(),
                                     flag.words().remedy()))
@@ -155,7 +155,7 @@ public class RecalledGoods {
     private Optional<Hull> hull(OrganisationId self, BatchItems items) {
         Run.Span span = new Run.Span(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
-        return familiar.locateFirst(self, items.batch()).map(batch -> new Hull(batch, span));
+        return visibleCodes.locateFirst(self, items.batch()).map(batch -> new Hull(batch, span));
     }
 
     private List<Flagged> flagged(OrganisationId brand, List<Hull> hulls) {

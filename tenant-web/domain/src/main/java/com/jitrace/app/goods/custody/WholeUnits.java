@@ -35,10 +35,10 @@ public final class WholeUnits {
      * Items grouped by the units that they fill.
      *
      * @param whole units whose items are all named, with the number of items; only the outermost
-     * @param torn units of which only some items are named
+     * @param partlySelected units of which only some items are named
      * @param rest the items that fill no unit
      */
-    public record Sorted(Map<String, Integer> whole, Set<String> torn, List<BatchItems> rest) {}
+    public record Sorted(Map<String, Integer> whole, Set<String> partlySelected, List<BatchItems> rest) {}
 
     private final Session session;
     private final ExpectedGoods goods;
@@ -69,24 +69,24 @@ public final class WholeUnits {
     /**
      * Divides a share for an act: a unit whose items are all named is moved as that unit.
      *
-     * @param torn whether units of which only some items are named move as a whole, too
+     * @param partlySelected whether units of which only some items are named move as a whole, too
      */
     public static List<BrandShare> parts(
-            Session session, ExpectedGoodsReader.Outlook outlook, String act, BrandShare share, boolean torn) {
+            Session session, ExpectedGoodsReader.Outlook outlook, String act, BrandShare share, boolean partlySelected) {
         if (!KEEPING.contains(act) || share.items().isEmpty()) {
             return List.of(share);
         }
         WholeUnits units = new WholeUnits(session, outlook);
         Sorted sorted = units.sort(share.items(), act.equals(SHIP) && share.own());
-        if (sorted.whole().isEmpty() && !torn) {
+        if (sorted.whole().isEmpty() && !partlySelected) {
             return List.of(share);
         }
         Map<String, Integer> whole = new LinkedHashMap<>(sorted.whole());
         List<BatchItems> rest = sorted.rest();
-        if (torn) {
+        if (partlySelected) {
             Set<String> kept = new HashSet<>();
-            sorted.torn().stream()
-                    .filter(unit -> units.isOutermostOf(unit, sorted.torn()))
+            sorted.partlySelected().stream()
+                    .filter(unit -> units.isOutermostOf(unit, sorted.partlySelected()))
                     .forEach(unit -> {
                         whole.put(unit, units.heldWithin(unit));
                         units.keep(unit, kept);
@@ -103,10 +103,10 @@ public final class WholeUnits {
         return parts;
     }
 
-    private boolean isOutermostOf(String unit, Set<String> torn) {
+    private boolean isOutermostOf(String unit, Set<String> partlySelected) {
         String around = around(unit);
         while (!around.isEmpty()) {
-            if (torn.contains(around)) {
+            if (partlySelected.contains(around)) {
                 return false;
             }
             around = around(around);
@@ -141,9 +141,9 @@ public final class WholeUnits {
         Map<String, Integer> whole = new LinkedHashMap<>();
         Set<String> kept = new HashSet<>();
         outermost.forEach(unit -> pick(unit, inner, whole, kept));
-        Set<String> torn = new TreeSet<>(named.keySet());
-        torn.removeAll(kept);
-        return new Sorted(whole, torn, without(items, kept));
+        Set<String> partlySelected = new TreeSet<>(named.keySet());
+        partlySelected.removeAll(kept);
+        return new Sorted(whole, partlySelected, without(items, kept));
     }
 
     private String around(String unit) {

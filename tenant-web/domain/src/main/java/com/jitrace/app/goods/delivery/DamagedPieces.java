@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.Run;
@@ -14,7 +14,7 @@ public final class DamagedPieces {
     private DamagedPieces() {}
 
     /** The damaged pieces among these, as obstacles for a sale; call it in a transaction of the seller. */
-    public static List<Hindrance> among(Session session, List<BrandShare> shares) {
+    public static List<BlockedGoods> among(Session session, List<BrandShare> shares) {
         Pieces wanted = shares.stream()
                 .flatMap(share -> share.items().stream())
                 .map(items -> Pieces.of(items.ranges().ranges().stream()
@@ -23,8 +23,8 @@ public final class DamagedPieces {
                 .reduce(Pieces.NONE, Pieces::or);
         return new DeliveryReports(session)
                 .reported(DeliveryReport.Kind.DAMAGED, wanted).stretches().stream()
-                        .map(some -> Hindrance.of(
-                                Obstacle.DAMAGED,
+                        .map(some -> BlockedGoods.of(
+                                BlockReason.DAMAGED,
                                 NamedGoods.items(
                                         some.ref(),
                                         some.span().first(),

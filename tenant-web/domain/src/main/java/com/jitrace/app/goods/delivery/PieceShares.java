@@ -26,14 +26,14 @@ import org.hibernate.Session;
 @ApplicationScoped
 class PieceShares {
     private final Organisations organisations;
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final ReadModel model;
     private final Clock clock;
 
     @Inject
-    PieceShares(Organisations organisations, VisibleCodes familiar, ReadModel model, Clock clock) {
+    PieceShares(Organisations organisations, VisibleCodes visibleCodes, ReadModel model, Clock clock) {
         this.organisations = organisations;
-        this.familiar = familiar;
+        this.visibleCodes = visibleCodes;
         this.model = model;
         this.clock = clock;
     }
@@ -43,7 +43,7 @@ class PieceShares {
         Map<String, Pieces> byBrand = new TreeMap<>();
         Map<String, Set<String>> products = new TreeMap<>();
         for (String ref : pieces.refs()) {
-            Optional<IssuedItem> batch = familiar.locateFirst(self, ref);
+            Optional<IssuedItem> batch = visibleCodes.locateFirst(self, ref);
             batch.ifPresent(found -> {
                 String brand = found.brand().value();
                 Pieces some = pieces.and(Pieces.of(ref, 0, found.batchCount() - 1));

@@ -33,14 +33,14 @@ class ReadingScans {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final UnitLabels labels;
 
     @Inject
-    ReadingScans(Databases databases, Organisations organisations, VisibleCodes familiar, UnitLabels labels) {
+    ReadingScans(Databases databases, Organisations organisations, VisibleCodes visibleCodes, UnitLabels labels) {
         this.databases = databases;
         this.organisations = organisations;
-        this.familiar = familiar;
+        this.visibleCodes = visibleCodes;
         this.labels = labels;
     }
 
@@ -51,7 +51,7 @@ class ReadingScans {
                 .filter(text -> LabelText.code(text).isPresent())
                 .collect(Collectors.toMap(
                         text -> text, text -> LabelText.code(text).orElseThrow()));
-        Map<Code, IssuedItem> located = familiar.locate(self, codes.values());
+        Map<Code, IssuedItem> located = visibleCodes.locate(self, codes.values());
         Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
         return there.stream()
                 .map(text -> {
@@ -73,7 +73,7 @@ class ReadingScans {
     private Pieces stretch(OrganisationId self, Matcher named) {
         int first = Integer.parseInt(named.group(2));
         int last = named.group(3) == null ? first : Integer.parseInt(named.group(3));
-        Optional<IssuedItem> batch = familiar.locateFirst(self, named.group(1));
+        Optional<IssuedItem> batch = visibleCodes.locateFirst(self, named.group(1));
         return batch.isEmpty() || last < first || last >= batch.get().batchCount()
                 ? Pieces.NONE
                 : Pieces.of(named.group(1), first, last);

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -68,15 +69,15 @@ public class ReceivingGoods {
     }
 
     /** Nothing was recorded. */
-    public record NotReceived(List<Recorded.Trouble> troubles) implements Receipt {
+    public record NotReceived(List<Refusal> refusals) implements Receipt {
         public NotReceived {
-            troubles = List.copyOf(troubles);
+            refusals = List.copyOf(refusals);
         }
     }
 
     private final Databases databases;
     private final Organisations organisations;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
     private final Recording recording;
     private final CurrentUser user;
 
@@ -105,12 +106,12 @@ public class ReceivingGoods {
     ReceivingGoods(
             Databases databases,
             Organisations organisations,
-            SelectionResolver gathering,
+            SelectionResolver resolver,
             Recording recording,
             CurrentUser user) {
         this.databases = databases;
         this.organisations = organisations;
-        this.gathering = gathering;
+        this.resolver = resolver;
         this.recording = recording;
         this.user = user;
     }
@@ -161,9 +162,9 @@ public class ReceivingGoods {
         OrganisationId self = who.organisation();
         List<DeliveryComparison.Scan> broken = scans.read(self, count.damaged());
         List<DeliveryComparison.Scan> absent = scans.read(self, count.missing());
-        List<Recorded.Trouble> unread = Stream.concat(broken.stream(), absent.stream())
+        List<Refusal> unread = Stream.concat(broken.stream(), absent.stream())
                 .filter(scan -> scan.pieces().isEmpty())
-                .map(scan -> new Recorded.Trouble(scan.typed(), "delivery.unknown"))
+                .map(scan -> new Refusal(scan.typed(), "delivery.unknown"))
                 .toList();
         if (!unread.isEmpty()) {
             return new NotReceived(unread);
@@ -183,15 +184,15 @@ public class ReceivingGoods {
         ReportingDeliveries.Said said = new ReportingDeliveries.Said(comparison.damaged(), missing, arrival.inUnits());
         Pieces surplus = count.observe() ? comparison.surplus() : Pieces.NONE;
         if (came.or(said.missing()).or(surplus).isEmpty()) {
-            return new NotReceived(List.of(new Recorded.Trouble("", "capture.nothing-expected")));
+            return new NotReceived(List.of(new Refusal("", "capture.nothing-expected")));
         }
         Goods goods = new Goods(arriving(self, arrival), shares.of(self, surplus), shares.of(self, said.damaged()));
         Set<String> own = reports.own(self);
         Receipt receipt = databases.of(self, session -> {
             ReportingDeliveries.Subjects subjects = reports.subjects(session, own, said);
-            return subjects.troubles().isEmpty()
+            return subjects.refusals().isEmpty()
                     ? write(session, who, where, goods, comparison, subjects)
-                    : new NotReceived(subjects.troubles());
+                    : new NotReceived(subjects.refusals());
         });
         partners.tell(self);
         return receipt;
@@ -214,7 +215,7 @@ public class ReceivingGoods {
         List<BrandShare> arriving = new ArrayList<>(shares.of(self, arrival.loose()));
         arrival.units()
                 .forEach(unit -> arriving.addAll(
-                        gathering.gather(self, new Selection.OfUnit(unit)).shares()));
+                        resolver.resolve(self, new Selection.OfUnit(unit)).shares()));
         return arriving;
     }
 
@@ -232,7 +233,7 @@ public class ReceivingGoods {
                 goods.arriving(),
                 (share, details) -> List.of(new Receive(share.goods(), details)));
         if (!(received instanceof Recorded.Waiting waiting)) {
-            return new NotReceived(((Recorded.NotRecorded) received).troubles());
+            return new NotReceived(((Recorded.NotRecorded) received).refusals());
         }
         List<Long> rows = new ArrayList<>(waiting.outboxIds());
         List<Long> surplus = observe(session, who, where, goods.surplus(), SURPLUS);

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -27,8 +27,8 @@ class ReportingDeliveries {
      */
     record Said(Pieces damaged, Pieces missing, Pieces comingIn) {}
 
-    /** The subjects of the reports; pieces that were not shipped to this organisation become troubles. */
-    record Subjects(List<DeliveryReport.Subject> all, List<Recorded.Trouble> troubles) {}
+    /** The subjects of the reports; pieces that were not shipped to this organisation become refusals. */
+    record Subjects(List<DeliveryReport.Subject> all, List<Refusal> refusals) {}
 
     private final Organisations organisations;
     private final ReadModel model;
@@ -48,15 +48,15 @@ class ReportingDeliveries {
 
     Subjects subjects(Session session, Set<String> own, Said said) {
         List<DeliveryReport.Subject> all = new ArrayList<>();
-        List<Recorded.Trouble> troubles = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
         DeliveryReports known = new DeliveryReports(session);
         Pieces damaged = said.damaged().without(known.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
         Pieces missing = said.missing().without(known.reported(DeliveryReport.Kind.MISSING, said.missing()));
         Pieces here = said.comingIn().or(inHand(session, own, missing));
-        add(session, own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, troubles);
-        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, troubles);
-        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, troubles);
-        return new Subjects(all, troubles);
+        add(session, own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, refusals);
+        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, refusals);
+        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, refusals);
+        return new Subjects(all, refusals);
     }
 
     private record Group(DeliveryReport.Kind kind, Pieces pieces, boolean held) {}
@@ -66,7 +66,7 @@ class ReportingDeliveries {
             Set<String> own,
             Group group,
             List<DeliveryReport.Subject> all,
-            List<Recorded.Trouble> troubles) {
+            List<Refusal> refusals) {
         for (Pieces.Stretch stretch : group.pieces().stretches()) {
             List<DeliveryReports.Shipment> shipments = isOurs(session, own, stretch)
                     ? new DeliveryReports(session)
@@ -76,7 +76,7 @@ class ReportingDeliveries {
                     .mapToInt(shipment -> shipment.pieces().count())
                     .sum();
             if (sent < stretch.count()) {
-                troubles.add(new Recorded.Trouble(stretch.ref(), "delivery.not-sent"));
+                refusals.add(new Refusal(stretch.ref(), "delivery.not-sent"));
             }
             shipments.forEach(shipment -> all.add(new DeliveryReport.Subject(
                     group.kind(),

@@ -49,14 +49,14 @@ class SettlementMoves {
      * @param act the act that the authorisation must allow
      * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
      */
-    record Move(BrandShare share, String act, long until, Recording.Kind kind) {}
+    record Move(BrandShare share, String act, long until, Recording.StatementFactory kind) {}
 
     /** Goods for one entry: loose pieces, or a unit. */
     private record Parcel(Pieces pieces, String unit, Optional<ItemEvent> shipped, DeliveryState state) {}
 
     private final Databases databases;
     private final ReadModel model;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
     private final PieceShares shares;
     private final Recording recording;
 
@@ -64,12 +64,12 @@ class SettlementMoves {
     SettlementMoves(
             Databases databases,
             ReadModel model,
-            SelectionResolver gathering,
+            SelectionResolver resolver,
             PieceShares shares,
             Recording recording) {
         this.databases = databases;
         this.model = model;
-        this.gathering = gathering;
+        this.resolver = resolver;
         this.shares = shares;
         this.recording = recording;
     }
@@ -84,8 +84,8 @@ class SettlementMoves {
         for (Parcel parcel : parcels) {
             List<BrandShare> named = parcel.unit().isEmpty()
                     ? shares.of(self, parcel.pieces())
-                    : gathering
-                            .gather(self, new Selection.OfUnit(parcel.unit()))
+                    : resolver
+                            .resolve(self, new Selection.OfUnit(parcel.unit()))
                             .shares();
             named.forEach(share -> moves.add(move(share, parcel, report, decision)));
         }

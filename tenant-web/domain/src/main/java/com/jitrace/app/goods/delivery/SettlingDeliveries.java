@@ -140,7 +140,7 @@ public class SettlingDeliveries {
         }
         Recorded recorded = moves.write(session, who, planned, choice.where());
         if (recorded instanceof Recorded.NotRecorded not) {
-            return new NotSettled(not.troubles().get(0).code());
+            return new NotSettled(not.refusals().get(0).code());
         }
         List<Long> rows = ((Recorded.Waiting) recorded).outboxIds();
         report.decided(rows.stream().reduce(0L, Math::max));

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class AddresseeNames {
     private final Partners partners;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
 
     @Inject
-    AddresseeNames(Partners partners, SelectionResolver gathering) {
+    AddresseeNames(Partners partners, SelectionResolver resolver) {
         this.partners = partners;
-        this.gathering = gathering;
+        this.resolver = resolver;
     }
 
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
@@ -40,7 +40,7 @@ class AddresseeNames {
     private Optional<OrganisationId> brand(OrganisationId self, ImportCheck.Named goods) {
         return goods.item()
                 .map(IssuedItem::brand)
-                .or(() -> gathering.gather(self, new Selection.OfUnit(goods.unit())).shares().stream()
+                .or(() -> resolver.resolve(self, new Selection.OfUnit(goods.unit())).shares().stream()
                         .findFirst()
                         .map(share -> share.party().tenant()));
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.CheckingGoods;
-import com.jitrace.app.goods.outcome.Hindrance;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
@@ -39,19 +39,19 @@ class CheckingRows {
     private record Need(OrganisationId brand, String product, Optional<PlaceInput> where) {}
 
     private final Organisations organisations;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
     private final CheckingGoods checking;
 
     @Inject
-    CheckingRows(Organisations organisations, SelectionResolver gathering, CheckingGoods checking) {
+    CheckingRows(Organisations organisations, SelectionResolver resolver, CheckingGoods checking) {
         this.organisations = organisations;
-        this.gathering = gathering;
+        this.resolver = resolver;
         this.checking = checking;
     }
 
     /** The result without the rows that would be refused, and with the reasons as faults. */
     ImportCheck.Result check(SignedIn who, String act, ImportFile file, ImportCheck.Result read) {
-        Map<Integer, Recorded.Trouble> troubles = new TreeMap<>();
+        Map<Integer, Refusal> refusals = new TreeMap<>();
         Map<String, ImportCheck.Good> units = new HashMap<>();
         List<ImportCheck.Good> items = new ArrayList<>();
         Set<String> made = act.equals("pack")
@@ -67,58 +67,58 @@ class CheckingRows {
         if (checking.isForGate(who.organisation(), act, shares(who, items))) {
             return read; // the commit reports it
         }
-        unauthorised(who, act, items, troubles);
+        unauthorised(who, act, items, refusals);
         hindered(
                 who,
                 act,
-                items.stream().filter(row -> !troubles.containsKey(row.row())).toList(),
-                troubles);
-        Map<String, BrandShare> known = gathering.units(who.organisation(), units.keySet(), trouble -> {
-            if (!made.contains(trouble.subject())) {
-                put(troubles, units.get(trouble.subject()), trouble);
+                items.stream().filter(row -> !refusals.containsKey(row.row())).toList(),
+                refusals);
+        Map<String, BrandShare> known = resolver.units(who.organisation(), units.keySet(), refusal -> {
+            if (!made.contains(refusal.subject())) {
+                put(refusals, units.get(refusal.subject()), refusal);
             }
         });
         if (act.equals("sell")) {
-            known.replaceAll((name, share) -> gathering.opened(who.organisation(), share));
-            soldTwice(who, items, known).forEach(trouble -> put(troubles, units.get(trouble.subject()), trouble));
+            known.replaceAll((name, share) -> resolver.opened(who.organisation(), share));
+            soldTwice(who, items, known).forEach(refusal -> put(refusals, units.get(refusal.subject()), refusal));
         }
         known.forEach((name, share) ->
-                checking.troubles(who, CheckingGoods.Step.of(act, whereOf(units, name), List.of(share))).stream()
+                checking.refusals(who, CheckingGoods.Step.of(act, whereOf(units, name), List.of(share))).stream()
                         .findFirst()
-                        .ifPresent(trouble -> put(troubles, units.get(name), trouble)));
+                        .ifPresent(refusal -> put(refusals, units.get(name), refusal)));
         Map<Integer, RowFault> faults = new TreeMap<>();
-        troubles.forEach((row, trouble) -> faults.put(row, fault(file, row, cause(file, trouble), trouble)));
+        refusals.forEach((row, refusal) -> faults.put(row, fault(file, row, cause(file, refusal), refusal)));
         if (act.equals("pack")) {
-            targets(who, read.good(), known, troubles);
-            troubles.forEach(
-                    (row, trouble) -> faults.putIfAbsent(row, fault(file, row, ImportFile.Field.INTO, trouble)));
+            targets(who, read.good(), known, refusals);
+            refusals.forEach(
+                    (row, refusal) -> faults.putIfAbsent(row, fault(file, row, ImportFile.Field.INTO, refusal)));
         }
         return result(read, faults);
     }
 
     /** The units that other rows sell a part of, or that one entry cannot name. */
-    private List<Recorded.Trouble> soldTwice(
+    private List<Refusal> soldTwice(
             SignedIn who, List<ImportCheck.Good> items, Map<String, BrandShare> units) {
-        List<Recorded.Trouble> troubles = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
         Pieces sold = Pieces.ofItems(shares(who, items).stream()
                 .flatMap(share -> share.items().stream())
                 .toList());
         for (Map.Entry<String, BrandShare> unit : units.entrySet()) {
             Pieces inside = Pieces.ofItems(unit.getValue().items());
             if (inside.isEmpty() || !sold.and(inside).isEmpty()) {
-                troubles.add(new Recorded.Trouble(
+                refusals.add(new Refusal(
                         unit.getKey(), inside.isEmpty() ? "capture.too-much" : "capture.unit-twice"));
             } else {
                 sold = sold.or(inside);
             }
         }
-        return troubles;
+        return refusals;
     }
 
     /** The labels of the units out of which these rows ship or sell only some items. */
     List<String> opened(SignedIn who, String act, List<ImportCheck.Good> rows) {
         return act.equals("ship") || act.equals("sell")
-                ? checking.torn(who.organisation(), shares(who, rows)).stream()
+                ? checking.partlySelected(who.organisation(), shares(who, rows)).stream()
                         .map(one -> one.goods().unit())
                         .distinct()
                         .toList()
@@ -130,17 +130,17 @@ class CheckingRows {
             SignedIn who,
             List<ImportCheck.Good> rows,
             Map<String, BrandShare> units,
-            Map<Integer, Recorded.Trouble> troubles) {
+            Map<Integer, Refusal> refusals) {
         Map<String, List<ImportCheck.Good>> byTarget =
                 rows.stream().collect(Collectors.groupingBy(ImportCheck.Good::other));
         byTarget.forEach((named, into) -> {
-            Optional<String> unit = gathering.unit(who.organisation(), named);
-            Optional<Recorded.Trouble> trouble =
+            Optional<String> unit = resolver.unit(who.organisation(), named);
+            Optional<Refusal> refusal =
                     unit.isEmpty() && Sscc.read(named).isEmpty()
-                            ? Optional.of(new Recorded.Trouble(named, "capture.unknown-unit"))
+                            ? Optional.of(new Refusal(named, "capture.unknown-unit"))
                             : unit.flatMap(id -> contents(who, into.get(0), units)
                                     .flatMap(share -> checking.intoUnit(who.organisation(), share, id)));
-            trouble.ifPresent(wrong -> into.forEach(row -> put(troubles, row, wrong)));
+            refusal.ifPresent(wrong -> into.forEach(row -> put(refusals, row, wrong)));
         });
     }
 
@@ -156,41 +156,41 @@ class CheckingRows {
     }
 
     private static void put(
-            Map<Integer, Recorded.Trouble> troubles, ImportCheck.@Nullable Good row, Recorded.Trouble trouble) {
+            Map<Integer, Refusal> refusals, ImportCheck.@Nullable Good row, Refusal refusal) {
         if (row != null) {
-            troubles.putIfAbsent(row.row(), trouble);
+            refusals.putIfAbsent(row.row(), refusal);
         }
     }
 
     private void unauthorised(
-            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Recorded.Trouble> troubles) {
-        Map<Need, Optional<Recorded.Trouble>> judged = new HashMap<>();
+            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Refusal> refusals) {
+        Map<Need, Optional<Refusal>> judged = new HashMap<>();
         for (ImportCheck.Good row : rows) {
             IssuedItem item = row.named().item().orElseThrow();
             Need need = new Need(item.brand(), item.productId(), row.where());
             judged.computeIfAbsent(need, n -> refusal(who, act, n, item))
-                    .ifPresent(trouble -> troubles.put(row.row(), trouble));
+                    .ifPresent(refusal -> refusals.put(row.row(), refusal));
         }
     }
 
-    private Optional<Recorded.Trouble> refusal(SignedIn who, String act, Need need, IssuedItem item) {
+    private Optional<Refusal> refusal(SignedIn who, String act, Need need, IssuedItem item) {
         return share(who, item.brand(), List.of(item))
                 .map(share -> checking.refusal(who.organisation(), act, need.where(), share))
-                .orElse(Optional.of(new Recorded.Trouble("", "capture.not-a-partner")));
+                .orElse(Optional.of(new Refusal("", "capture.not-a-partner")));
     }
 
     private void hindered(
-            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Recorded.Trouble> troubles) {
+            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Refusal> refusals) {
         Map<String, Integer> byItem = new HashMap<>();
         for (ImportCheck.Good row : rows) {
             IssuedItem item = row.named().item().orElseThrow();
             byItem.put(item.ref() + "/" + item.index(), row.row());
         }
-        for (Hindrance one : checking.piecewise(who.organisation(), act, shares(who, rows))) {
+        for (BlockedGoods one : checking.piecewise(who.organisation(), act, shares(who, rows))) {
             for (int index = one.goods().first(); index <= one.goods().last(); index++) {
                 Integer row = byItem.get(one.goods().ref() + "/" + index);
                 if (row != null) {
-                    troubles.putIfAbsent(row, one.trouble());
+                    refusals.putIfAbsent(row, one.refusal());
                 }
             }
         }
@@ -237,21 +237,21 @@ class CheckingRows {
     }
 
     /** The cell that has to change. */
-    private static ImportFile.Field cause(ImportFile file, Recorded.Trouble trouble) {
-        if (trouble.region().isEmpty()) {
+    private static ImportFile.Field cause(ImportFile file, Refusal refusal) {
+        if (refusal.region().isEmpty()) {
             return ImportFile.Field.CODE;
         }
         return file.columns().containsKey(ImportFile.Field.REGION) ? ImportFile.Field.REGION : ImportFile.Field.CITY;
     }
 
-    private static RowFault fault(ImportFile file, int row, ImportFile.Field field, Recorded.Trouble trouble) {
+    private static RowFault fault(ImportFile file, int row, ImportFile.Field field, Refusal refusal) {
         return new RowFault(
                 row,
                 file.column(field),
                 file.value(file.rows().get(row - 1), field),
                 RowFault.Kind.REFUSED,
                 "",
-                Optional.of(trouble));
+                Optional.of(refusal));
     }
 
     private static ImportCheck.Result result(ImportCheck.Result read, Map<Integer, RowFault> refused) {

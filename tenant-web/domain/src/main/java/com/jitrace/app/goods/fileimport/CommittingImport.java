@@ -41,7 +41,7 @@ public class CommittingImport {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
     private final Recording recording;
     private final Clock clock;
 
@@ -57,12 +57,12 @@ public class CommittingImport {
     CommittingImport(
             Databases databases,
             Organisations organisations,
-            SelectionResolver gathering,
+            SelectionResolver resolver,
             Recording recording,
             Clock clock) {
         this.databases = databases;
         this.organisations = organisations;
-        this.gathering = gathering;
+        this.resolver = resolver;
         this.recording = recording;
         this.clock = clock;
     }
@@ -91,9 +91,9 @@ public class CommittingImport {
                 .filter(unit -> !unit.isEmpty())
                 .toList();
         // the check has reported faulty units already
-        Map<String, BrandShare> units = gathering.units(who.organisation(), named, trouble -> {});
+        Map<String, BrandShare> units = resolver.units(who.organisation(), named, refusal -> {});
         if (file.act().equals("sell")) {
-            units.replaceAll((name, share) -> gathering.opened(who.organisation(), share));
+            units.replaceAll((name, share) -> resolver.opened(who.organisation(), share));
         }
         Map<OrganisationId, Party> parties = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
         organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
@@ -172,7 +172,7 @@ public class CommittingImport {
             Optional<String> refused = recording.add(
                     session,
                     entries,
-                    new Recording.Act(row.act(), group.where(), group.at()),
+                    new Recording.Event(row.act(), group.where(), group.at()),
                     work.shares(one.getValue()),
                     (share, details) -> List.of(movement(row.act(), share.goods(), group.other(), details)));
             if (refused.isPresent()) {

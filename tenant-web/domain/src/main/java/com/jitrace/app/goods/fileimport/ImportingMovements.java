@@ -82,7 +82,7 @@ public class ImportingMovements {
     }
 
     private final Databases databases;
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final CommittingImport committing;
     private final AddresseeNames partners;
     private final CurrentUser user;
@@ -102,12 +102,12 @@ public class ImportingMovements {
     @Inject
     ImportingMovements(
             Databases databases,
-            VisibleCodes familiar,
+            VisibleCodes visibleCodes,
             CommittingImport committing,
             AddresseeNames partners,
             CurrentUser user) {
         this.databases = databases;
-        this.familiar = familiar;
+        this.visibleCodes = visibleCodes;
         this.committing = committing;
         this.partners = partners;
         this.user = user;
@@ -310,12 +310,12 @@ public class ImportingMovements {
         return new ImportCheck.CodeTable() {
             @Override
             public Map<Code, IssuedItem> locate(List<Code> codes) {
-                return familiar.locate(self, codes);
+                return visibleCodes.locate(self, codes);
             }
 
             @Override
             public List<Code> nearest(String mistyped) {
-                return familiar.nearest(self, mistyped);
+                return visibleCodes.nearest(self, mistyped);
             }
         };
     }

@@ -73,7 +73,7 @@ class PackingRows {
             Optional<String> refused = recording.add(
                     session,
                     entries,
-                    new Recording.Act("pack", first.where(), first.at()),
+                    new Recording.Event("pack", first.where(), first.at()),
                     List.of(BrandShare.together(Goods.unit(unit.id()), contents)),
                     (share, details) -> packings(unit.id(), contents, labelled(session, unit, named, details)));
             if (refused.isPresent()) {

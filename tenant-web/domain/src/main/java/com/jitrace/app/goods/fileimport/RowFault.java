@@ -2,8 +2,8 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.outcome.Obstacle;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.text.Texts;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,10 +17,10 @@ import java.util.function.UnaryOperator;
  * @param value as in the file, cut to 100 characters
  * @param problem key of the text that says what is wrong
  * @param suggestion what to write instead, or ""
- * @param trouble why the goods cannot be moved, exactly if that is the problem
+ * @param refusal why the goods cannot be moved, exactly if that is the problem
  */
 public record RowFault(
-        int row, String column, String value, Kind problem, String suggestion, Optional<Recorded.Trouble> trouble) {
+        int row, String column, String value, Kind problem, String suggestion, Optional<Refusal> refusal) {
     private static final int VALUE_CHARACTERS_MAX = 100;
 
     /** The kinds of fault; the REST API uses the names. */
@@ -38,7 +38,7 @@ public record RowFault(
         ADDRESSEE,
         /** The case or pallet to pack into is missing. */
         INTO,
-        /** The named goods cannot be moved like this now; {@link #trouble} says why. */
+        /** The named goods cannot be moved like this now; {@link #refusal} says why. */
         REFUSED
     }
 
@@ -60,7 +60,7 @@ public record RowFault(
         if (problem == Kind.CODE_MISTYPED && hasWrongLength()) {
             return "movements.code-length";
         }
-        return trouble.map(Recorded.Trouble::code).orElse("movements.fault." + problem.name());
+        return refusal.map(Refusal::code).orElse("movements.fault." + problem.name());
     }
 
     private boolean hasWrongLength() {
@@ -72,7 +72,7 @@ public record RowFault(
 
     /** For API clients: the kind, or the obstacle for the goods, like NOT_RELEASED or AUTH_REGION. */
     public String code() {
-        return trouble.map(Recorded.Trouble::code)
+        return refusal.map(Refusal::code)
                 .map(key -> key.substring(key.indexOf('.') + 1)
                         .toUpperCase(Locale.ROOT)
                         .replace('-', '_'))
@@ -85,16 +85,16 @@ public record RowFault(
      * @param party gives the name of a party by its id
      */
     public String sentence(Texts texts, ImportFile file, UnaryOperator<String> party) {
-        if (trouble.isPresent()) {
-            return trouble.get()
-                    .hindrance()
+        if (refusal.isPresent()) {
+            return refusal.get()
+                    .blocked()
                     .map(one -> texts.say(
                             textKey(),
                             value,
                             1,
-                            one.why() == Obstacle.UNDER_WAY ? party.apply(one.other()) : one.other(),
+                            one.why() == BlockReason.UNDER_WAY ? party.apply(one.other()) : one.other(),
                             one.remedy()))
-                    .orElseGet(() -> trouble.get().sentence(texts));
+                    .orElseGet(() -> refusal.get().sentence(texts));
         }
         return switch (problem) {
             case CODE_TWICE -> texts.say(textKey(), String.valueOf(file.table().line(Integer.parseInt(suggestion))));

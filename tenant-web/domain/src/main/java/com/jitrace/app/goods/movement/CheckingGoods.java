@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.custody.CustodyCheck;
 import com.jitrace.app.goods.custody.ExpectedGoodsReader;
-import com.jitrace.app.goods.custody.MovementRules;
 import com.jitrace.app.goods.custody.RecalledGoods;
 import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.delivery.DamagedPieces;
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
@@ -33,7 +33,7 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class CheckingGoods {
-    private static final int TROUBLES_MAX = 100;
+    private static final int REFUSALS_MAX = 100;
     private static final String SELL = "sell";
 
     /**
@@ -74,23 +74,23 @@ public class CheckingGoods {
     }
 
     /** Why the step cannot be recorded; empty when no obstacle is known. */
-    public List<Recorded.Trouble> troubles(SignedIn who, Step step) {
-        List<Recorded.Trouble> unauthorised = certain(who.organisation(), session -> unauthorised(session, step));
+    public List<Refusal> refusals(SignedIn who, Step step) {
+        List<Refusal> unauthorised = certain(who.organisation(), session -> unauthorised(session, step));
         return unauthorised.isEmpty()
-                ? hindrances(who.organisation(), step).stream()
-                        .limit(TROUBLES_MAX)
-                        .map(Hindrance::trouble)
+                ? blockedGoods(who.organisation(), step).stream()
+                        .limit(REFUSALS_MAX)
+                        .map(BlockedGoods::refusal)
                         .toList()
                 : unauthorised;
     }
 
     /** The obstacles for a step with these goods; the authorisation is not checked. */
-    List<Hindrance> hindrances(OrganisationId self, Step step) {
-        List<Hindrance> found = certain(self, session -> look(session, step));
+    List<BlockedGoods> blockedGoods(OrganisationId self, Step step) {
+        List<BlockedGoods> found = certain(self, session -> look(session, step));
         return found.isEmpty() ? beyondTheState(self, step) : found;
     }
 
-    private List<Hindrance> beyondTheState(OrganisationId self, Step step) {
+    private List<BlockedGoods> beyondTheState(OrganisationId self, Step step) {
         return switch (step.act()) {
             case SELL -> unsaleable(self, step);
             case "return" -> databases.of(self, session -> OwnedPieces.among(session, step.shares()));
@@ -98,15 +98,15 @@ public class CheckingGoods {
         };
     }
 
-    private List<Hindrance> unsaleable(OrganisationId self, Step step) {
-        List<Hindrance> all = new ArrayList<>(recalled(self, step));
+    private List<BlockedGoods> unsaleable(OrganisationId self, Step step) {
+        List<BlockedGoods> all = new ArrayList<>(recalled(self, step));
         all.addAll(databases.of(self, session -> DamagedPieces.among(session, step.shares())));
         return all;
     }
 
     /** The recalled goods. After a hit, the brand's read model is brought up to date and read again, since the recall may have been lifted. */
-    private List<Hindrance> recalled(OrganisationId self, Step step) {
-        List<Hindrance> found = recalls(self, step);
+    private List<BlockedGoods> recalled(OrganisationId self, Step step) {
+        List<BlockedGoods> found = recalls(self, step);
         if (found.isEmpty()) {
             return found;
         }
@@ -118,16 +118,16 @@ public class CheckingGoods {
      * The obstacles for each item by itself. An item that arrives in a unit is no obstacle when all items of that unit are named, because the unit
      * is then received as a whole.
      */
-    public List<Hindrance> piecewise(OrganisationId self, String act, List<BrandShare> shares) {
+    public List<BlockedGoods> piecewise(OrganisationId self, String act, List<BrandShare> shares) {
         if (shares.isEmpty()) {
             return List.of();
         }
         Step step = Step.of(act, Optional.empty(), shares);
-        List<Hindrance> all = new ArrayList<>(certain(self, session -> eachItem(session, step)));
+        List<BlockedGoods> all = new ArrayList<>(certain(self, session -> eachItem(session, step)));
         if (act.equals("receive")) {
-            all.removeIf(one -> one.why() == Obstacle.COMES_PACKED);
-            hindrances(self, step).stream()
-                    .filter(one -> one.why() == Obstacle.COMES_PACKED)
+            all.removeIf(one -> one.why() == BlockReason.COMES_PACKED);
+            blockedGoods(self, step).stream()
+                    .filter(one -> one.why() == BlockReason.COMES_PACKED)
                     .forEach(all::add);
         }
         all.addAll(beyondTheState(self, step));
@@ -135,12 +135,12 @@ public class CheckingGoods {
     }
 
     /** The obstacle for packing into an existing unit. */
-    public Optional<Recorded.Trouble> intoUnit(OrganisationId self, BrandShare contents, String unit) {
+    public Optional<Refusal> intoUnit(OrganisationId self, BrandShare contents, String unit) {
         return certain(
                         self,
                         session -> reader
                                 .read(session, List.of())
-                                .flatMap(outlook -> new MovementRules(
+                                .flatMap(outlook -> new CustodyCheck(
                                                 outlook.goods(),
                                                 contents.party().id(),
                                                 contents.own())
@@ -150,15 +150,15 @@ public class CheckingGoods {
                                 .toList())
                 .stream()
                 .findFirst()
-                .map(Hindrance::trouble);
+                .map(BlockedGoods::refusal);
     }
 
-    private List<Hindrance> eachItem(Session session, Step step) {
-        List<Hindrance> all = new ArrayList<>();
+    private List<BlockedGoods> eachItem(Session session, Step step) {
+        List<BlockedGoods> all = new ArrayList<>();
         for (BrandShare share : step.shares()) {
             reader.read(session, share.items())
                     .ifPresent(outlook -> all.addAll(
-                            new MovementRules(outlook.goods(), share.party().id(), share.own())
+                            new CustodyCheck(outlook.goods(), share.party().id(), share.own())
                                     .items(step.act(), share.items(), "")));
         }
         all.addAll(unfinished.of(session, step));
@@ -166,7 +166,7 @@ public class CheckingGoods {
     }
 
     /** Why the validators would refuse this act for lack of an authorisation; empty when this organisation knows no reason. */
-    public Optional<Recorded.Trouble> refusal(OrganisationId self, String act, Optional<PlaceInput> where, BrandShare share) {
+    public Optional<Refusal> refusal(OrganisationId self, String act, Optional<PlaceInput> where, BrandShare share) {
         return certain(
                         self,
                         session -> recording.refusal(session, act, where, share).stream()
@@ -176,21 +176,21 @@ public class CheckingGoods {
     }
 
     /** The units of which a shipment of these items would take only a part. */
-    public List<Hindrance> torn(OrganisationId self, List<BrandShare> shares) {
+    public List<BlockedGoods> partlySelected(OrganisationId self, List<BrandShare> shares) {
         return databases.of(self, session -> {
-            List<Hindrance> torn = new ArrayList<>();
+            List<BlockedGoods> partlySelected = new ArrayList<>();
             for (BrandShare share : shares) {
                 reader.read(session, share.items())
                         .map(outlook -> new WholeUnits(session, outlook).sort(share.items(), share.own()))
-                        .ifPresent(sorted -> sorted.torn().stream()
-                                .map(unit -> Hindrance.of(Obstacle.TORN, NamedGoods.unit(label(session, unit)), ""))
-                                .forEach(torn::add));
+                        .ifPresent(sorted -> sorted.partlySelected().stream()
+                                .map(unit -> BlockedGoods.of(BlockReason.TORN, NamedGoods.unit(label(session, unit)), ""))
+                                .forEach(partlySelected::add));
             }
-            return torn;
+            return partlySelected;
         });
     }
 
-    private List<Hindrance> recalls(OrganisationId self, Step step) {
+    private List<BlockedGoods> recalls(OrganisationId self, Step step) {
         return step.shares().stream()
                 .flatMap(share -> recalled.among(self, share).stream())
                 .toList();
@@ -211,9 +211,9 @@ public class CheckingGoods {
         return databases.of(self, session -> recording.isForGate(session, act, shares));
     }
 
-    private List<Recorded.Trouble> unauthorised(Session session, Step step) {
+    private List<Refusal> unauthorised(Session session, Step step) {
         if (recording.isForGate(session, step.act(), step.shares())) {
-            return List.of(new Recorded.Trouble("", GatedParts.ONLY_AT_GATE));
+            return List.of(new Refusal("", GatedParts.ONLY_AT_GATE));
         }
         return step.shares().stream()
                 .flatMap(share -> recording.refusal(session, step.act(), step.where(), share).stream())
@@ -221,14 +221,14 @@ public class CheckingGoods {
                 .toList();
     }
 
-    private List<Hindrance> look(Session session, Step step) {
+    private List<BlockedGoods> look(Session session, Step step) {
         List<BatchItems> items =
                 step.shares().stream().flatMap(share -> share.items().stream()).toList();
-        List<Hindrance> all = new ArrayList<>();
+        List<BlockedGoods> all = new ArrayList<>();
         reader.read(session, items).ifPresent(outlook -> {
             for (BrandShare share : step.shares()) {
-                MovementRules rules =
-                        new MovementRules(outlook.goods(), share.party().id(), share.own());
+                CustodyCheck rules =
+                        new CustodyCheck(outlook.goods(), share.party().id(), share.own());
                 if (!step.around().isEmpty()) {
                     rules.around(step.act(), step.around()).ifPresent(all::add);
                 }
@@ -246,15 +246,15 @@ public class CheckingGoods {
     }
 
     /** Replaces the ids of units by the numbers on their labels, which users know. */
-    private Hindrance labelled(Session session, Hindrance hindrance) {
-        Hindrance named = hindrance.goods().isItems()
-                ? hindrance
-                : new Hindrance(
-                        hindrance.why(),
-                        NamedGoods.unit(label(session, hindrance.goods().unit())),
-                        hindrance.other(),
-                        hindrance.remedy());
-        return hindrance.why().namesUnit() ? named.about(label(session, hindrance.other())) : named;
+    private BlockedGoods labelled(Session session, BlockedGoods blocked) {
+        BlockedGoods named = blocked.goods().isItems()
+                ? blocked
+                : new BlockedGoods(
+                        blocked.why(),
+                        NamedGoods.unit(label(session, blocked.goods().unit())),
+                        blocked.other(),
+                        blocked.remedy());
+        return blocked.why().namesUnit() ? named.about(label(session, blocked.other())) : named;
     }
 
     private String label(Session session, String unit) {

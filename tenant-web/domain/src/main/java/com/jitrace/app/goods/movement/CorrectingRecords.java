@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -43,7 +44,7 @@ public class CorrectingRecords {
     private final CurrentUser user;
 
     @Inject
-    private CodeLookup decoding;
+    private CodeLookup codeLookup;
 
     @Inject
     CorrectingRecords(
@@ -103,7 +104,7 @@ public class CorrectingRecords {
                                         .map(row -> row.ref())
                                         .collect(Collectors.toSet()));
         Set<String> products = refs.stream()
-                .map(decoding::locateFirst)
+                .map(codeLookup::locateFirst)
                 .flatMap(Optional::stream)
                 .map(IssuedItem::productId)
                 .collect(Collectors.toSet());
@@ -124,6 +125,6 @@ public class CorrectingRecords {
     }
 
     private static Recorded refused(String code) {
-        return new Recorded.NotRecorded(List.of(new Recorded.Trouble("", code)));
+        return new Recorded.NotRecorded(List.of(new Refusal("", code)));
     }
 }

@@ -3,8 +3,9 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.custody.ExpectedGoodsReader;
 import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -47,7 +48,7 @@ public class MovingItems {
     private static final Set<String> OF_UNITS = Set.of(SHIP, "receive");
 
     private final Databases databases;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
     private final Recording recording;
     
     private final CurrentUser user;
@@ -73,12 +74,12 @@ public class MovingItems {
     @Inject
     MovingItems(
             Databases databases,
-            SelectionResolver gathering,
+            SelectionResolver resolver,
             Recording recording,
             
             CurrentUser user) {
         this.databases = databases;
-        this.gathering = gathering;
+        this.resolver = resolver;
         this.recording = recording;
         
         this.user = user;
@@ -98,24 +99,24 @@ public class MovingItems {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Recorded releaseLot(Selection selection, String lot, Optional<PlaceInput> where) {
         SignedIn who = user.required();
-        ResolvedSelection gathered = gathering.gather(who.organisation(), selection);
-        if (!gathered.troubles().isEmpty()) {
-            return new Recorded.NotRecorded(gathered.troubles());
+        ResolvedSelection resolved = resolver.resolve(who.organisation(), selection);
+        if (!resolved.refusals().isEmpty()) {
+            return new Recorded.NotRecorded(resolved.refusals());
         }
         if (lot.isBlank() || lot.trim().length() > Lots.LABEL_CHARACTERS_MAX) {
             return refused(lot, "capture.lot-form");
         }
-        if (gathered.shares().stream().anyMatch(share -> share.products().size() != 1)) {
+        if (resolved.shares().stream().anyMatch(share -> share.products().size() != 1)) {
             return refused(lot, "capture.lot-one-product");
         }
-        List<Recorded.Trouble> troubles = troubles(who, "release", where, gathered);
-        if (!troubles.isEmpty()) {
-            return new Recorded.NotRecorded(troubles);
+        List<Refusal> refusals = refusals(who, "release", where, resolved);
+        if (!refusals.isEmpty()) {
+            return new Recorded.NotRecorded(refusals);
         }
         return databases.of(
                 who.organisation(),
                 session -> recording.write(
-                        session, who, recording.now("release", where), gathered.shares(), (share, details) -> {
+                        session, who, recording.now("release", where), resolved.shares(), (share, details) -> {
                             Lots.Named named = lots.named(
                                     session, share.products().iterator().next(), lot.trim());
                             Release release = new Release(share.goods(), Optional.of(named.id()), details);
@@ -131,11 +132,11 @@ public class MovingItems {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Recorded ship(Selection selection, String toParty, Optional<PlaceInput> where) {
-        return ship(selection, toParty, where, Opened.PIECES);
+        return ship(selection, toParty, where, PartialCase.PIECES);
     }
 
     /** What to do with a case when only some of its items are named. */
-    public enum Opened {
+    public enum PartialCase {
         /** Record nothing and name the cases. */
         ASK,
         /** Ship the case with all its contents. */
@@ -146,36 +147,36 @@ public class MovingItems {
 
     /** The same, with a choice for cases of which only some items are named. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    public Recorded ship(Selection selection, String toParty, Optional<PlaceInput> where, Opened opened) {
+    public Recorded ship(Selection selection, String toParty, Optional<PlaceInput> where, PartialCase opened) {
         if (!toParty.matches("[0-9a-f]{32}")) {
             return refused("", "capture.unknown-addressee");
         }
         SignedIn who = user.required();
-        ResolvedSelection gathered = gathering.inPortions(who.organisation(), selection);
-        List<Recorded.Trouble> troubles = troubles(who, SHIP, where, gathered);
-        if (troubles.isEmpty() && opened == Opened.ASK) {
-            troubles = checking.torn(who.organisation(), gathered.shares()).stream()
-                    .map(Hindrance::trouble)
+        ResolvedSelection resolved = resolver.inPortions(who.organisation(), selection);
+        List<Refusal> refusals = refusals(who, SHIP, where, resolved);
+        if (refusals.isEmpty() && opened == PartialCase.ASK) {
+            refusals = checking.partlySelected(who.organisation(), resolved.shares()).stream()
+                    .map(BlockedGoods::refusal)
                     .toList();
         }
-        if (troubles.isEmpty() && opened == Opened.WHOLE) {
-            troubles = databases
+        if (refusals.isEmpty() && opened == PartialCase.WHOLE) {
+            refusals = databases
                     .of(
                             who.organisation(),
                             session -> unfinished.of(
-                                    session, CheckingGoods.Step.of(SHIP, where, whole(session, gathered.shares()))))
+                                    session, CheckingGoods.Step.of(SHIP, where, whole(session, resolved.shares()))))
                     .stream()
-                    .map(Hindrance::trouble)
+                    .map(BlockedGoods::refusal)
                     .toList();
         }
-        if (!troubles.isEmpty()) {
-            return new Recorded.NotRecorded(troubles);
+        if (!refusals.isEmpty()) {
+            return new Recorded.NotRecorded(refusals);
         }
-        if (!gathered.shares().stream().allMatch(share -> partners.mayShip(share.party(), toParty))) {
+        if (!resolved.shares().stream().allMatch(share -> partners.mayShip(share.party(), toParty))) {
             return refused("", "partners.not-for-shipping");
         }
         return databases.of(who.organisation(), session -> {
-            List<BrandShare> shares = opened == Opened.WHOLE ? whole(session, gathered.shares()) : gathered.shares();
+            List<BrandShare> shares = opened == PartialCase.WHOLE ? whole(session, resolved.shares()) : resolved.shares();
             return recording.write(session, who, recording.now(SHIP, where), shares, (share, details) -> List.of(new Ship(share.goods(), toParty, details)));
         });
     }
@@ -210,8 +211,8 @@ public class MovingItems {
             return refused("at", "capture.time-window");
         }
         return record(
-                gathering.asItems(user.required().organisation(), selection),
-                new Recording.Act("sell", Optional.of(where), Math.min(at, now)),
+                resolver.asItems(user.required().organisation(), selection),
+                new Recording.Event("sell", Optional.of(where), Math.min(at, now)),
                 (share, details) -> List.of(new Sell(share.goods(), details)));
     }
 
@@ -221,38 +222,38 @@ public class MovingItems {
         return record(selection, "return", where, (share, details) -> List.of(new Return(share.goods(), details)));
     }
 
-    private Recorded record(Selection selection, String act, Optional<PlaceInput> where, Recording.Kind kind) {
-        return record(gathering.inPortions(user.required().organisation(), selection), recording.now(act, where), kind);
+    private Recorded record(Selection selection, String act, Optional<PlaceInput> where, Recording.StatementFactory kind) {
+        return record(resolver.inPortions(user.required().organisation(), selection), recording.now(act, where), kind);
     }
 
-    private Recorded record(ResolvedSelection gathered, Recording.Act act, Recording.Kind kind) {
+    private Recorded record(ResolvedSelection resolved, Recording.Event act, Recording.StatementFactory kind) {
         SignedIn who = user.required();
-        List<Recorded.Trouble> troubles = troubles(who, act.name(), act.where(), gathered);
-        return troubles.isEmpty()
+        List<Refusal> refusals = refusals(who, act.name(), act.where(), resolved);
+        return refusals.isEmpty()
                 ? databases.of(
-                        who.organisation(), session -> recording.write(session, who, act, gathered.shares(), kind))
-                : new Recorded.NotRecorded(troubles);
+                        who.organisation(), session -> recording.write(session, who, act, resolved.shares(), kind))
+                : new Recorded.NotRecorded(refusals);
     }
 
     /** Why these items cannot be released now; empty when no obstacle is known. */
-    List<Recorded.Trouble> hindersRelease(Selection selection, Optional<PlaceInput> where) {
+    List<Refusal> hindersRelease(Selection selection, Optional<PlaceInput> where) {
         SignedIn who = user.required();
-        return troubles(who, "release", where, gathering.gather(who.organisation(), selection));
+        return refusals(who, "release", where, resolver.resolve(who.organisation(), selection));
     }
 
-    private List<Recorded.Trouble> troubles(
-            SignedIn who, String act, Optional<PlaceInput> where, ResolvedSelection gathered) {
-        if (!gathered.troubles().isEmpty()) {
-            return gathered.troubles();
+    private List<Refusal> refusals(
+            SignedIn who, String act, Optional<PlaceInput> where, ResolvedSelection resolved) {
+        if (!resolved.refusals().isEmpty()) {
+            return resolved.refusals();
         }
         if (!OF_UNITS.contains(act)
-                && gathered.shares().stream().anyMatch(share -> share.goods() instanceof Goods.OfUnit)) {
-            return List.of(new Recorded.Trouble("", "capture.no-unit"));
+                && resolved.shares().stream().anyMatch(share -> share.goods() instanceof Goods.OfUnit)) {
+            return List.of(new Refusal("", "capture.no-unit"));
         }
-        return checking.troubles(who, CheckingGoods.Step.of(act, where, gathered.shares()));
+        return checking.refusals(who, CheckingGoods.Step.of(act, where, resolved.shares()));
     }
 
     private static Recorded refused(String subject, String code) {
-        return new Recorded.NotRecorded(List.of(new Recorded.Trouble(subject, code)));
+        return new Recorded.NotRecorded(List.of(new Refusal(subject, code)));
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
@@ -14,14 +14,14 @@ import org.hibernate.Session;
 final class OwnedPieces {
     private OwnedPieces() {}
 
-    static List<Hindrance> among(Session session, List<BrandShare> shares) {
+    static List<BlockedGoods> among(Session session, List<BrandShare> shares) {
         return shares.stream()
                 .flatMap(share -> share.items().stream())
                 .flatMap(some -> among(session, some))
                 .toList();
     }
 
-    private static Stream<Hindrance> among(Session session, BatchItems some) {
+    private static Stream<BlockedGoods> among(Session session, BatchItems some) {
         return Sql.of(
                         "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce') AND first_index BETWEEN ? AND ?"
                                 + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act = 'renounce')",
@@ -31,6 +31,6 @@ final class OwnedPieces {
                 .list(session, row -> row.getInt(1))
                 .stream()
                 .filter(some.ranges()::contains)
-                .map(index -> Hindrance.of(Obstacle.OWNED, NamedGoods.items(some.batch(), index, index), ""));
+                .map(index -> BlockedGoods.of(BlockReason.OWNED, NamedGoods.items(some.batch(), index, index), ""));
     }
 }

@@ -2,9 +2,10 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.ExpectedGoodsReader;
 import com.jitrace.app.goods.custody.WholeUnits;
-import com.jitrace.app.goods.outcome.Hindrance;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -55,10 +56,10 @@ public class PackingItems {
      */
     public record Waiting(String unit, String label, long outboxId, int items) implements Packed {}
 
-    public record NotPacked(List<Recorded.Trouble> troubles) implements Packed {}
+    public record NotPacked(List<Refusal> refusals) implements Packed {}
 
     private final Databases databases;
-    private final SelectionResolver gathering;
+    private final SelectionResolver resolver;
     private final Recording recording;
     private final UnitLabels labels;
     private final CurrentUser user;
@@ -78,12 +79,12 @@ public class PackingItems {
     @Inject
     PackingItems(
             Databases databases,
-            SelectionResolver gathering,
+            SelectionResolver resolver,
             Recording recording,
             UnitLabels labels,
             CurrentUser user) {
         this.databases = databases;
-        this.gathering = gathering;
+        this.resolver = resolver;
         this.recording = recording;
         this.labels = labels;
         this.user = user;
@@ -122,31 +123,31 @@ public class PackingItems {
             return not(target.sscc().get(), code(target.sscc().get()));
         }
         SignedIn who = user.required();
-        ResolvedSelection gathered = gathering.gather(who.organisation(), contents);
-        if (!gathered.troubles().isEmpty()) {
-            return new NotPacked(gathered.troubles());
+        ResolvedSelection resolved = resolver.resolve(who.organisation(), contents);
+        if (!resolved.refusals().isEmpty()) {
+            return new NotPacked(resolved.refusals());
         }
-        if (gathered.shares().stream()
+        if (resolved.shares().stream()
                         .map(share -> share.party().id())
                         .distinct()
                         .count()
                 != 1) {
             return not("", "capture.one-brand");
         }
-        Optional<String> known = target.unit().flatMap(name -> gathering.unit(who.organisation(), name));
+        Optional<String> known = target.unit().flatMap(name -> resolver.unit(who.organisation(), name));
         if (target.unit().isPresent() && known.isEmpty()) {
             String named = target.unit().get();
             return not(named, Sscc.isMeant(named) && Sscc.read(named).isEmpty() ? code(named) : "capture.unknown-unit");
         }
-        CheckingGoods.Step step = new CheckingGoods.Step(target.act(), where, gathered.shares(), known.orElse(""));
+        CheckingGoods.Step step = new CheckingGoods.Step(target.act(), where, resolved.shares(), known.orElse(""));
         List<BrandShare> unreleased = target.release() ? unreleased(who, step) : List.of();
-        List<Recorded.Trouble> troubles = unreleased.isEmpty()
-                ? checking.troubles(who, step)
-                : checking.troubles(who, CheckingGoods.Step.of(RELEASE, where, unreleased));
-        if (troubles.isEmpty() && known.isEmpty() && label.isPresent() && isInUse(who, label.get())) {
+        List<Refusal> refusals = unreleased.isEmpty()
+                ? checking.refusals(who, step)
+                : checking.refusals(who, CheckingGoods.Step.of(RELEASE, where, unreleased));
+        if (refusals.isEmpty() && known.isEmpty() && label.isPresent() && isInUse(who, label.get())) {
             return not(label.get().value(), "capture.sscc-in-use");
         }
-        return troubles.isEmpty()
+        return refusals.isEmpty()
                 ? databases.of(who.organisation(), session -> {
                     if (!unreleased.isEmpty()) {
                         recording.write(
@@ -158,14 +159,14 @@ public class PackingItems {
                     }
                     return write(session, who, step, label);
                 })
-                : new NotPacked(troubles);
+                : new NotPacked(refusals);
     }
 
     private boolean isInUse(SignedIn who, Sscc label) {
         return databases.of(who.organisation(), session -> labels.isRecent(session, label))
-                && gathering
-                        .gather(who.organisation(), new Selection.OfUnit(label.value()))
-                        .troubles()
+                && resolver
+                        .resolve(who.organisation(), new Selection.OfUnit(label.value()))
+                        .refusals()
                         .isEmpty();
     }
 
@@ -175,13 +176,13 @@ public class PackingItems {
 
     /** The items that are not released yet, if that is the only obstacle. */
     private List<BrandShare> unreleased(SignedIn who, CheckingGoods.Step step) {
-        List<Hindrance> found = checking.hindrances(who.organisation(), step);
-        if (found.isEmpty() || found.stream().anyMatch(one -> one.why() != Obstacle.NOT_RELEASED)) {
+        List<BlockedGoods> found = checking.blockedGoods(who.organisation(), step);
+        if (found.isEmpty() || found.stream().anyMatch(one -> one.why() != BlockReason.NOT_RELEASED)) {
             return List.of();
         }
         Map<String, List<Ranges.Range>> ranges = new TreeMap<>();
         found.stream()
-                .map(Hindrance::goods)
+                .map(BlockedGoods::goods)
                 .forEach(goods -> ranges.computeIfAbsent(goods.ref(), ref -> new ArrayList<>())
                         .add(new Ranges.Range(goods.first(), goods.last())));
         List<BatchItems> items = ranges.entrySet().stream()
@@ -221,7 +222,7 @@ public class PackingItems {
             String named = labels.sscc(session, unit).orElse(unit);
             return new Waiting(unit, named, waiting.outboxIds().get(0), waiting.items());
         }
-        return new NotPacked(((Recorded.NotRecorded) recorded).troubles());
+        return new NotPacked(((Recorded.NotRecorded) recorded).refusals());
     }
 
     private static Packing.Contents contents(List<BrandShare> parts) {
@@ -234,6 +235,6 @@ public class PackingItems {
     }
 
     private static Packed not(String subject, String code) {
-        return new NotPacked(List.of(new Recorded.Trouble(subject, code)));
+        return new NotPacked(List.of(new Refusal(subject, code)));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -34,9 +35,9 @@ public class ReleasingCodes {
         } while (from <= last);
         if (parts.size() > 1) {
             for (Selection part : parts) {
-                List<Recorded.Trouble> troubles = moving.hindersRelease(part, where);
-                if (!troubles.isEmpty()) {
-                    return new Recorded.NotRecorded(troubles);
+                List<Refusal> refusals = moving.hindersRelease(part, where);
+                if (!refusals.isEmpty()) {
+                    return new Recorded.NotRecorded(refusals);
                 }
             }
         }

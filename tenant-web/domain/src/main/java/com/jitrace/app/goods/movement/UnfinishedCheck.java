@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.readmodel.Run;
@@ -25,7 +25,7 @@ class UnfinishedCheck {
         this.unfinished = unfinished;
     }
 
-    List<Hindrance> of(Session session, CheckingGoods.Step step) {
+    List<BlockedGoods> of(Session session, CheckingGoods.Step step) {
         if (!Set.of("ship", "sell").contains(step.act())) {
             return List.of();
         }
@@ -55,7 +55,7 @@ class UnfinishedCheck {
                         .entrySet()
                         .stream()
                         .filter(one -> batch.getValue().get(one.getKey()))
-                        .map(one -> Hindrance.of(
+                        .map(one -> BlockedGoods.of(
                                 one.getValue(), NamedGoods.items(batch.getKey(), one.getKey(), one.getKey()), "")))
                 .toList();
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.CheckingGoods;
-import com.jitrace.app.goods.outcome.Hindrance;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -72,21 +72,21 @@ public class FillingCases {
 
     /** Packs all cases or none. */
     public PackingIntoCases.Outcome fill(SignedIn who, PackingIntoCases.Line line, Optional<PlaceInput> where) {
-        ResolvedSelection items = resolver.gather(who.organisation(), line.items());
-        List<Recorded.Trouble> troubles = items.troubles().isEmpty()
+        ResolvedSelection items = resolver.resolve(who.organisation(), line.items());
+        List<Refusal> refusals = items.refusals().isEmpty()
                 ? checking.piecewise(who.organisation(), PACK, items.shares()).stream()
-                        .map(Hindrance::trouble)
+                        .map(BlockedGoods::refusal)
                         .toList()
-                : items.troubles();
-        if (!troubles.isEmpty()) {
-            return new PackingIntoCases.Stopped(troubles);
+                : items.refusals();
+        if (!refusals.isEmpty()) {
+            return new PackingIntoCases.Stopped(refusals);
         }
         BrandShare share = items.shares().getFirst();
         List<Filling> fillings = fillings(line, share.party().tenant());
         Optional<String> refused = databases.of(
                 who.organisation(), session -> write(session, who, recording.now(PACK, where), share, fillings));
         if (refused.isPresent()) {
-            return new PackingIntoCases.Stopped(List.of(new Recorded.Trouble("", refused.get())));
+            return new PackingIntoCases.Stopped(List.of(new Refusal("", refused.get())));
         }
         Filling last = fillings.getLast();
         return new PackingIntoCases.Packed(
@@ -126,7 +126,7 @@ public class FillingCases {
 
     /** Returns the key of a text when the packing is refused. */
     private Optional<String> write(
-            Session session, SignedIn who, Recording.Act act, BrandShare items, List<Filling> fillings) {
+            Session session, SignedIn who, Recording.Event act, BrandShare items, List<Filling> fillings) {
         Recording.Entries entries = recording.begin(session, List.of());
         for (Filling one : fillings) {
             Optional<String> refused = recording.add(

@@ -1,8 +1,9 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.MovingItems;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -47,7 +48,7 @@ public class PackingIntoCases {
     public record Packed(int items, int cases, String pallet) implements Outcome {}
 
     /** An obstacle was found, and no case was packed. */
-    public record Stopped(List<Recorded.Trouble> troubles) implements Outcome {}
+    public record Stopped(List<Refusal> refusals) implements Outcome {}
 
     private final MovingItems moving;
     private final FillingCases filling;
@@ -62,18 +63,18 @@ public class PackingIntoCases {
 
     public Outcome pack(Line line, Optional<PlaceInput> where) {
         if (line.cases() < 1 || line.cases() > CASES_MAX) {
-            return new Stopped(List.of(new Recorded.Trouble("", "cases.size")));
+            return new Stopped(List.of(new Refusal("", "cases.size")));
         }
         Recorded released = line.lot().isBlank()
                 ? moving.release(line.items(), where)
                 : moving.releaseLot(line.items(), line.lot(), where);
         if (released instanceof Recorded.NotRecorded not) {
             if (!isReleased(not)) {
-                return new Stopped(not.troubles());
+                return new Stopped(not.refusals());
             }
             if (!line.lot().isBlank()) {
                 return new Stopped(Stream.concat(
-                                not.troubles().stream(), Stream.of(new Recorded.Trouble("", "cases.lot-too-late")))
+                                not.refusals().stream(), Stream.of(new Refusal("", "cases.lot-too-late")))
                         .toList());
             }
         }
@@ -82,9 +83,9 @@ public class PackingIntoCases {
 
     /** Items that are released already are only packed; a lot cannot be recorded for them any more. */
     private static boolean isReleased(Recorded.NotRecorded not) {
-        return not.troubles().stream()
-                .allMatch(trouble -> trouble.hindrance()
-                        .filter(one -> one.why() == Obstacle.RELEASED)
+        return not.refusals().stream()
+                .allMatch(refusal -> refusal.blocked()
+                        .filter(one -> one.why() == BlockReason.RELEASED)
                         .isPresent());
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
@@ -84,7 +85,7 @@ public class AssemblyRecorder {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final Recording recording;
     private final CurrentUser user;
 
@@ -95,10 +96,10 @@ public class AssemblyRecorder {
     private ReadModel model;
 
     @Inject
-    private SelectionResolver gathering;
+    private SelectionResolver resolver;
 
     @Inject
-    private CodeLookup decoding;
+    private CodeLookup codeLookup;
 
     @Inject
     private Lots lots;
@@ -107,12 +108,12 @@ public class AssemblyRecorder {
     AssemblyRecorder(
             Databases databases,
             Organisations organisations,
-            VisibleCodes familiar,
+            VisibleCodes visibleCodes,
             Recording recording,
             CurrentUser user) {
         this.databases = databases;
         this.organisations = organisations;
-        this.familiar = familiar;
+        this.visibleCodes = visibleCodes;
         this.recording = recording;
         this.user = user;
     }
@@ -120,24 +121,24 @@ public class AssemblyRecorder {
     /** What this organisation knows of these codes and lots; writes nothing. */
     public AssemblySnapshot look(String item, List<String> parts, List<Amount> counted) {
         OrganisationId self = user.required().organisation();
-        List<Recorded.Trouble> troubles = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
         for (String text : parts) {
             LabelText.code(text)
                     .ifPresentOrElse(
-                            codes::add, () -> troubles.add(new Recorded.Trouble(text.trim(), "capture.mistyped")));
+                            codes::add, () -> refusals.add(new Refusal(text.trim(), "capture.mistyped")));
         }
         Optional<Code> named = LabelText.code(item);
         if (named.isEmpty()) {
-            troubles.add(new Recorded.Trouble(item.trim(), "capture.mistyped"));
+            refusals.add(new Refusal(item.trim(), "capture.mistyped"));
         }
         List<Code> all = new ArrayList<>(codes);
         named.ifPresent(all::add);
-        Map<Code, IssuedItem> located = familiar.locate(self, all);
+        Map<Code, IssuedItem> located = visibleCodes.locate(self, all);
         Set<Code> once = new HashSet<>();
         all.stream()
                 .filter(code -> once.add(code) && !located.containsKey(code))
-                .forEach(code -> troubles.add(new Recorded.Trouble(code.value(), "capture.unknown-code")));
+                .forEach(code -> refusals.add(new Refusal(code.value(), "capture.unknown-code")));
         Set<String> own = new HashSet<>();
         organisations.parties(self).forEach(party -> own.add(party.id()));
         AssemblySnapshot bench = databases.of(
@@ -153,7 +154,7 @@ public class AssemblyRecorder {
                                 .map(some -> counted(session, own, some))
                                 .toList(),
                         Map.of(),
-                        troubles));
+                        refusals));
         return bench.item().map(piece -> bench.withInside(inside(self, piece))).orElse(bench);
     }
 
@@ -178,7 +179,7 @@ public class AssemblyRecorder {
         Map<String, Long> inside = new TreeMap<>(known.byProduct());
         // the product of a batch is in the database of its brand, which needs a transaction of its own
         known.byRef()
-                .forEach((ref, pieces) -> decoding.locateFirst(ref)
+                .forEach((ref, pieces) -> codeLookup.locateFirst(ref)
                         .ifPresent(first -> inside.merge(first.productId(), pieces, Long::sum)));
         return inside;
     }
@@ -277,9 +278,9 @@ public class AssemblyRecorder {
     /** Records that items were destroyed. */
     public Recorded scrap(Selection selection, Optional<PlaceInput> where, Consumer<Session> alongside) {
         SignedIn who = user.required();
-        ResolvedSelection gathered = gathering.gather(who.organisation(), selection);
-        if (!gathered.troubles().isEmpty()) {
-            return new Recorded.NotRecorded(gathered.troubles());
+        ResolvedSelection resolved = resolver.resolve(who.organisation(), selection);
+        if (!resolved.refusals().isEmpty()) {
+            return new Recorded.NotRecorded(resolved.refusals());
         }
         if (selection instanceof Selection.OfUnit) {
             return refused("capture.no-unit");
@@ -289,7 +290,7 @@ public class AssemblyRecorder {
                     session,
                     who,
                     recording.now("destroy", where),
-                    gathered.shares(),
+                    resolved.shares(),
                     (share, details) -> List.of(new Destroy(share.goods(), details)));
             if (recorded instanceof Recorded.Waiting) {
                 alongside.accept(session);
@@ -379,6 +380,6 @@ public class AssemblyRecorder {
     }
 
     private static Recorded refused(String code) {
-        return new Recorded.NotRecorded(List.of(new Recorded.Trouble("", code)));
+        return new Recorded.NotRecorded(List.of(new Refusal("", code)));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.recording;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -12,14 +12,14 @@ import java.util.Optional;
  *
  * @param item empty when this organisation does not know the code
  * @param inside pieces that are in the item already, by product
- * @param troubles codes that cannot be read or belong to a brand for which this organisation does not work
+ * @param refusals codes that cannot be read or belong to a brand for which this organisation does not work
  */
 public record AssemblySnapshot(
         Optional<Piece> item,
         List<Piece> parts,
         List<Counted> counted,
         Map<String, Long> inside,
-        List<Recorded.Trouble> troubles) {
+        List<Refusal> refusals) {
     /**
      * One item.
      *
@@ -54,10 +54,10 @@ public record AssemblySnapshot(
         parts = List.copyOf(parts);
         counted = List.copyOf(counted);
         inside = Map.copyOf(inside);
-        troubles = List.copyOf(troubles);
+        refusals = List.copyOf(refusals);
     }
 
     AssemblySnapshot withInside(Map<String, Long> pieces) {
-        return new AssemblySnapshot(item, parts, counted, pieces, troubles);
+        return new AssemblySnapshot(item, parts, counted, pieces, refusals);
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.UncoveredRegion;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.VisibleCodes;
@@ -49,13 +49,13 @@ public class Commissioning {
     /** The party that signs, and the product. */
     public record Role(Party party, boolean own, String product) {}
 
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final Recording recording;
     private final Outbox outbox;
 
     @Inject
-    Commissioning(VisibleCodes familiar, Recording recording, Outbox outbox) {
-        this.familiar = familiar;
+    Commissioning(VisibleCodes visibleCodes, Recording recording, Outbox outbox) {
+        this.visibleCodes = visibleCodes;
         this.recording = recording;
         this.outbox = outbox;
     }
@@ -67,12 +67,12 @@ public class Commissioning {
 
     /** The items of these codes; codes of brands for which the organisation does not work are left out. */
     public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
-        return familiar.locate(self, codes);
+        return visibleCodes.locate(self, codes);
     }
 
     /** The first item of a batch, if the organisation works for its brand. */
     public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
-        return familiar.locateFirst(self, ref);
+        return visibleCodes.locateFirst(self, ref);
     }
 
     /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
@@ -81,7 +81,7 @@ public class Commissioning {
                 ? Optional.empty()
                 : recording
                         .refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
-                        .flatMap(Recorded.Trouble::region);
+                        .flatMap(Refusal::region);
     }
 
     /** Adds one entry for each piece, at most {@link #ENTRIES_MAX}, as one row of the outbox; empty when the party never had an authorisation. */

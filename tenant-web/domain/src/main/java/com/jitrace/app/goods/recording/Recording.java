@@ -4,6 +4,7 @@ import com.jitrace.app.goods.custody.ExpectedGoods;
 import com.jitrace.app.goods.custody.ExpectedGoodsReader;
 import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.UncoveredRegion;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -46,7 +47,7 @@ public class Recording {
 
     /** Builds the statements for one brand's share. */
     @FunctionalInterface
-    public interface Kind {
+    public interface StatementFactory {
         List<Statement> statements(BrandShare share, Details details);
     }
 
@@ -55,7 +56,7 @@ public class Recording {
      *
      * @param at when it happened, milliseconds since 1970, UTC
      */
-    public record Act(String name, Optional<PlaceInput> where, long at) {}
+    public record Event(String name, Optional<PlaceInput> where, long at) {}
 
     private final Outbox outbox;
     private final ReadModel model;
@@ -75,21 +76,21 @@ public class Recording {
         this.clock = clock;
     }
 
-    public Act now(String name, Optional<PlaceInput> where) {
-        return new Act(name, where, clock.millis());
+    public Event now(String name, Optional<PlaceInput> where) {
+        return new Event(name, where, clock.millis());
     }
 
     /** Shares whose statements have equal details: they differ only in their goods. */
-    private record Saying(Act act, String party, Set<String> products) {
-        static Saying of(Act act, BrandShare share) {
-            return new Saying(act, share.party().id(), share.products());
+    private record DetailsKey(Event act, String party, Set<String> products) {
+        static DetailsKey of(Event act, BrandShare share) {
+            return new DetailsKey(act, share.party().id(), share.products());
         }
     }
 
     /** Collects statements that are written to the outbox together. */
     public static final class Entries {
         private final Optional<ExpectedGoodsReader.Outlook> outlook;
-        private final Map<Saying, Details> said = new HashMap<>();
+        private final Map<DetailsKey, Details> detailsByKey = new HashMap<>();
         private final Map<String, Portions> byParty = new LinkedHashMap<>();
         private int items;
 
@@ -103,11 +104,11 @@ public class Recording {
      * organisation, or when the goods may come in only at a receiving gate. When all items of a case or pallet are named, it is shipped and received
      * as a whole.
      */
-    public Recorded write(Session session, SignedIn who, Act act, List<BrandShare> shares, Kind kind) {
+    public Recorded write(Session session, SignedIn who, Event act, List<BrandShare> shares, StatementFactory factory) {
         Entries entries = begin(session, shares);
-        Optional<String> refused = add(session, entries, act, shares, kind);
+        Optional<String> refused = add(session, entries, act, shares, factory);
         return refused.isPresent()
-                ? new Recorded.NotRecorded(List.of(new Recorded.Trouble("", refused.get())))
+                ? new Recorded.NotRecorded(List.of(new Refusal("", refused.get())))
                 : send(session, who, act.name(), entries);
     }
 
@@ -119,7 +120,7 @@ public class Recording {
     }
 
     /** Adds an act with these goods; returns the key of a text when it is refused. */
-    public Optional<String> add(Session session, Entries entries, Act act, List<BrandShare> shares, Kind kind) {
+    public Optional<String> add(Session session, Entries entries, Event act, List<BrandShare> shares, StatementFactory factory) {
         if (isForGate(session, act.name(), shares)) {
             return Optional.of(GatedParts.ONLY_AT_GATE);
         }
@@ -131,19 +132,19 @@ public class Recording {
                         .stream())
                 .toList();
         for (BrandShare part : parts) {
-            Saying saying = Saying.of(act, part);
-            if (!entries.said.containsKey(saying)) {
+            DetailsKey key = DetailsKey.of(act, part);
+            if (!entries.detailsByKey.containsKey(key)) {
                 Optional<Details> details = details(session, act, part);
                 if (details.isEmpty()) {
                     return Optional.of(NEVER_AUTHORISED);
                 }
-                entries.said.put(saying, details.get());
+                entries.detailsByKey.put(key, details.get());
             }
         }
         for (BrandShare part : parts) {
-            Details details = Objects.requireNonNull(entries.said.get(Saying.of(act, part)));
+            Details details = Objects.requireNonNull(entries.detailsByKey.get(DetailsKey.of(act, part)));
             List<Statement> statements = new ArrayList<>(offItsPallet(entries, act.name(), part, details));
-            statements.addAll(kind.statements(part, details));
+            statements.addAll(factory.statements(part, details));
             entries.byParty
                     .computeIfAbsent(part.party().id(), party -> new Portions())
                     .add(statements);
@@ -185,7 +186,7 @@ public class Recording {
     }
 
     /** The details of every statement about this share; empty when the party never had an authorisation. */
-    Optional<Details> details(Session session, Act act, BrandShare share) {
+    Optional<Details> details(Session session, Event act, BrandShare share) {
         Details details = Details.none().withAt(act.at());
         if (act.where().isPresent()) {
             details = details.withPlace(place(session, act.where().get(), act.at()));
@@ -197,44 +198,44 @@ public class Recording {
         return authorisation(
                         model.authorisations(session),
                         share.party().id(),
-                        new Wanted(act.name(), share.products(), act.where().map(PlaceInput::region), clock.millis()))
+                        new RequiredScope(act.name(), share.products(), act.where().map(PlaceInput::region), clock.millis()))
                 .map(auth -> placed.withAuth(auth.id()));
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
-    public Optional<Recorded.Trouble> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+    public Optional<Refusal> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
         return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
     }
 
-    public Optional<Recorded.Trouble> refusal(
+    public Optional<Refusal> refusal(
             Session session, String act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
                 model.authorisations(session),
                 partner.id(),
-                new Wanted(act, products, where.map(PlaceInput::region), clock.millis()));
+                new RequiredScope(act, products, where.map(PlaceInput::region), clock.millis()));
     }
 
-    static Optional<Recorded.Trouble> refusal(List<CertifiedAuthorisation> all, String party, Wanted wanted) {
-        Optional<CertifiedAuthorisation> best = authorisation(all, party, wanted);
+    static Optional<Refusal> refusal(List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
+        Optional<CertifiedAuthorisation> best = authorisation(all, party, scope);
         if (best.isEmpty()) {
-            return Optional.of(new Recorded.Trouble("", NEVER_AUTHORISED));
+            return Optional.of(new Refusal("", NEVER_AUTHORISED));
         }
-        int fit = fit(best.get(), wanted);
+        int fit = fit(best.get(), scope);
         if (fit == MISFITS.size()) {
             return Optional.empty();
         }
         List<String> allowed = all.stream()
-                .filter(auth -> auth.toParty().equals(party) && fit(auth, wanted) == fit)
+                .filter(auth -> auth.toParty().equals(party) && fit(auth, scope) == fit)
                 .flatMap(auth -> auth.regions().stream())
                 .distinct()
                 .sorted()
                 .toList();
-        return Optional.of(new Recorded.Trouble(
+        return Optional.of(new Refusal(
                 "",
                 "refusal." + MISFITS.get(fit).name(),
                 Optional.empty(),
                 MISFITS.get(fit) == Reason.AUTH_REGION
-                        ? Optional.of(new UncoveredRegion(wanted.region().orElse(""), allowed))
+                        ? Optional.of(new UncoveredRegion(scope.region().orElse(""), allowed))
                         : Optional.empty()));
     }
 
@@ -249,29 +250,29 @@ public class Recording {
     }
 
     /** What an authorisation has to cover. */
-    record Wanted(String act, Set<String> products, Optional<String> region, long time) {}
+    record RequiredScope(String act, Set<String> products, Optional<String> region, long time) {}
 
     /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
     static Optional<CertifiedAuthorisation> authorisation(
-            List<CertifiedAuthorisation> all, String party, Wanted wanted) {
+            List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
         return all.stream()
                 .filter(auth -> auth.toParty().equals(party))
-                .max(Comparator.comparingInt((CertifiedAuthorisation auth) -> fit(auth, wanted))
+                .max(Comparator.comparingInt((CertifiedAuthorisation auth) -> fit(auth, scope))
                         .thenComparingLong(CertifiedAuthorisation::from)
                         .thenComparing(CertifiedAuthorisation::id));
     }
 
     /** The checks are in the validators' order, so that the reported refusal is that of the best fitting authorisation. */
-    private static int fit(CertifiedAuthorisation auth, Wanted wanted) {
+    private static int fit(CertifiedAuthorisation auth, RequiredScope scope) {
         if (auth.revoked()) {
             return 0;
-        } else if (wanted.time() < auth.from() || wanted.time() > auth.until()) {
+        } else if (scope.time() < auth.from() || scope.time() > auth.until()) {
             return 1;
-        } else if (!auth.acts().contains(wanted.act())) {
+        } else if (!auth.acts().contains(scope.act())) {
             return 2;
-        } else if (!wanted.products().stream().allMatch(auth::covers)) {
+        } else if (!scope.products().stream().allMatch(auth::covers)) {
             return 3;
         }
-        return auth.coversRegion(wanted.region().orElse("")) ? MISFITS.size() : MISFITS.size() - 1;
+        return auth.coversRegion(scope.region().orElse("")) ? MISFITS.size() : MISFITS.size() - 1;
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -28,17 +28,17 @@ public class NamingRefusedCodes {
         this.user = user;
     }
 
-    /** For each trouble with an obstacle, the texts of {@code sent} that name its items, in their order. */
-    public Map<Recorded.Trouble, List<String>> among(Selection.Codes sent, List<Recorded.Trouble> troubles) {
-        if (troubles.stream().allMatch(trouble -> trouble.hindrance().isEmpty())) {
+    /** For each refusal with an obstacle, the texts of {@code sent} that name its items, in their order. */
+    public Map<Refusal, List<String>> among(Selection.Codes sent, List<Refusal> refusals) {
+        if (refusals.stream().allMatch(refusal -> refusal.blocked().isEmpty())) {
             return Map.of();
         }
         Map<String, Code> read = new LinkedHashMap<>();
         sent.typed().forEach(text -> LabelText.code(text).ifPresent(code -> read.put(text, code)));
         Map<Code, IssuedItem> items = visible.locate(user.required().organisation(), read.values());
-        Map<Recorded.Trouble, List<String>> named = new HashMap<>();
-        for (Recorded.Trouble trouble : troubles) {
-            trouble.hindrance().ifPresent(obstacle -> named.put(trouble, texts(read, items, obstacle.goods())));
+        Map<Refusal, List<String>> named = new HashMap<>();
+        for (Refusal refusal : refusals) {
+            refusal.blocked().ifPresent(obstacle -> named.put(refusal, texts(read, items, obstacle.goods())));
         }
         return named;
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.selection;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
@@ -33,29 +33,29 @@ public final class SelectedItems {
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
     private final Map<OrganisationId, Set<String>> products =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
-    private final List<Recorded.Trouble> troubles = new ArrayList<>();
+    private final List<Refusal> refusals = new ArrayList<>();
     private final Set<String> units = new LinkedHashSet<>();
 
     private SelectedItems() {}
 
-    public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodes familiar) {
+    public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodes visibleCodes) {
         SelectedItems selected = new SelectedItems();
         if (selection instanceof Selection.Codes codes) {
-            selected.addCodes(codes.typed(), self, familiar);
+            selected.addCodes(codes.typed(), self, visibleCodes);
         } else if (selection instanceof Selection.OfRanges some) {
-            selected.addItems(some.items(), self, familiar);
+            selected.addItems(some.items(), self, visibleCodes);
         } else {
-            selected.addRange((Selection.Range) selection, self, familiar);
+            selected.addRange((Selection.Range) selection, self, visibleCodes);
         }
         return selected;
     }
 
-    private void addCodes(List<String> typed, OrganisationId self, VisibleCodes familiar) {
+    private void addCodes(List<String> typed, OrganisationId self, VisibleCodes visibleCodes) {
         if (typed.isEmpty()) {
-            troubles.add(new Recorded.Trouble("", "capture.no-items"));
+            refusals.add(new Refusal("", "capture.no-items"));
         }
         if (typed.size() > Selection.Codes.CODES_MAX) {
-            troubles.add(new Recorded.Trouble("", "capture.too-many-items"));
+            refusals.add(new Refusal("", "capture.too-many-items"));
             return;
         }
         List<Code> read = new ArrayList<>();
@@ -67,14 +67,14 @@ public final class SelectedItems {
             Optional<Code> code = LabelText.code(text);
             code.ifPresentOrElse(
                     read::add,
-                    () -> troubles.add(new Recorded.Trouble(
-                            text, Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, familiar))));
+                    () -> refusals.add(new Refusal(
+                            text, Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, visibleCodes))));
         }
-        Map<Code, IssuedItem> located = familiar.locate(self, read);
+        Map<Code, IssuedItem> located = visibleCodes.locate(self, read);
         for (Code code : read) {
             IssuedItem item = located.get(code);
             if (item == null) {
-                troubles.add(new Recorded.Trouble(code.value(), "capture.unknown-code"));
+                refusals.add(new Refusal(code.value(), "capture.unknown-code"));
             } else {
                 indices.computeIfAbsent(item.brand(), brand -> new TreeMap<>())
                         .computeIfAbsent(item.ref(), ref -> new TreeSet<>())
@@ -97,25 +97,25 @@ public final class SelectedItems {
         return units;
     }
 
-    private String mistyped(String text, OrganisationId self, VisibleCodes familiar) {
-        boolean keyboard = troubles.size() < KEYBOARD_HINTS_MAX
-                && !familiar.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
+    private String mistyped(String text, OrganisationId self, VisibleCodes visibleCodes) {
+        boolean keyboard = refusals.size() < KEYBOARD_HINTS_MAX
+                && !visibleCodes.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
         return keyboard ? "capture.keyboard" : "capture.mistyped";
     }
 
-    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodes familiar) {
+    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodes visibleCodes) {
         if (items.isEmpty()) {
-            troubles.add(new Recorded.Trouble("", "capture.no-items"));
+            refusals.add(new Refusal("", "capture.no-items"));
         }
         if (items.size() > Selection.OfRanges.BATCHES_MAX) {
-            troubles.add(new Recorded.Trouble("", "capture.too-much"));
+            refusals.add(new Refusal("", "capture.too-much"));
             return;
         }
         for (BatchItems some : items) {
-            familiar.locateFirst(self, some.batch())
+            visibleCodes.locateFirst(self, some.batch())
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
-                            () -> troubles.add(new Recorded.Trouble(some.batch(), "capture.unknown-batch")));
+                            () -> refusals.add(new Refusal(some.batch(), "capture.unknown-batch")));
         }
     }
 
@@ -124,21 +124,21 @@ public final class SelectedItems {
         products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
     }
 
-    private void addRange(Selection.Range range, OrganisationId self, VisibleCodes familiar) {
-        Optional<IssuedItem> batch = familiar.locateFirst(self, range.ref());
+    private void addRange(Selection.Range range, OrganisationId self, VisibleCodes visibleCodes) {
+        Optional<IssuedItem> batch = visibleCodes.locateFirst(self, range.ref());
         if (batch.isEmpty()) {
-            troubles.add(new Recorded.Trouble(range.ref(), "capture.unknown-batch"));
+            refusals.add(new Refusal(range.ref(), "capture.unknown-batch"));
         } else if (range.first() < 0
                 || range.last() < range.first()
                 || range.last() >= batch.get().batchCount()) {
-            troubles.add(new Recorded.Trouble(range.ref(), "capture.range"));
+            refusals.add(new Refusal(range.ref(), "capture.range"));
         } else {
             add(batch.get(), Ranges.of(range.first(), range.last()));
         }
     }
 
-    List<Recorded.Trouble> troubles() {
-        return troubles;
+    List<Refusal> refusals() {
+        return refusals;
     }
 
     Map<OrganisationId, OfBrand> byBrand() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -38,7 +38,7 @@ public class SelectionResolver {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final VisibleCodes familiar;
+    private final VisibleCodes visibleCodes;
     private final UnitLabels labels;
 
     @Inject
@@ -49,14 +49,14 @@ public class SelectionResolver {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    SelectionResolver(Databases databases, Organisations organisations, VisibleCodes familiar, UnitLabels labels) {
+    SelectionResolver(Databases databases, Organisations organisations, VisibleCodes visibleCodes, UnitLabels labels) {
         this.databases = databases;
         this.organisations = organisations;
-        this.familiar = familiar;
+        this.visibleCodes = visibleCodes;
         this.labels = labels;
     }
 
-    public ResolvedSelection gather(OrganisationId self, Selection selection) {
+    public ResolvedSelection resolve(OrganisationId self, Selection selection) {
         return selection instanceof Selection.OfUnit unit
                 ? units(self, List.of(unit.unit()))
                 : loose(self, selection, false);
@@ -64,7 +64,7 @@ public class SelectionResolver {
 
     /** The same for acts that may take several entries, so that any list of codes fits, however scattered. */
     public ResolvedSelection inPortions(OrganisationId self, Selection selection) {
-        return selection instanceof Selection.Codes ? loose(self, selection, true) : gather(self, selection);
+        return selection instanceof Selection.Codes ? loose(self, selection, true) : resolve(self, selection);
     }
 
     /** The same with the items of units in place of the units, each item once. */
@@ -77,7 +77,7 @@ public class SelectionResolver {
             shares.addAll(portions(share, more));
             taken = taken.or(more);
         }
-        return new ResolvedSelection(shares, named.troubles());
+        return new ResolvedSelection(shares, named.refusals());
     }
 
     /** The items of a unit in its place; the unit itself when one entry cannot name them. */
@@ -110,8 +110,8 @@ public class SelectionResolver {
     }
 
     private ResolvedSelection loose(OrganisationId self, Selection selection, boolean divisible) {
-        SelectedItems selected = SelectedItems.of(selection, self, familiar);
-        List<Recorded.Trouble> troubles = new ArrayList<>(selected.troubles());
+        SelectedItems selected = SelectedItems.of(selection, self, visibleCodes);
+        List<Refusal> refusals = new ArrayList<>(selected.refusals());
         List<BrandShare> shares = new ArrayList<>();
         selected.byBrand().forEach((brand, share) -> {
             if (divisible) {
@@ -125,15 +125,15 @@ public class SelectionResolver {
                         share.products(),
                         share.count()));
             } else {
-                troubles.add(new Recorded.Trouble("", "capture.too-much"));
+                refusals.add(new Refusal("", "capture.too-much"));
             }
         });
         if (!selected.units().isEmpty()) {
             ResolvedSelection units = units(self, List.copyOf(selected.units()));
             shares.addAll(units.shares());
-            troubles.addAll(units.troubles());
+            refusals.addAll(units.refusals());
         }
-        return new ResolvedSelection(shares, troubles);
+        return new ResolvedSelection(shares, refusals);
     }
 
     private static boolean fitsIntoOneEntry(List<BatchItems> items, int count) {
@@ -145,9 +145,9 @@ public class SelectionResolver {
     }
 
     private ResolvedSelection units(OrganisationId self, List<String> named) {
-        List<Recorded.Trouble> troubles = new ArrayList<>();
-        Map<String, BrandShare> known = units(self, named, troubles::add);
-        return new ResolvedSelection(List.copyOf(known.values()), troubles);
+        List<Refusal> refusals = new ArrayList<>();
+        Map<String, BrandShare> known = units(self, named, refusals::add);
+        return new ResolvedSelection(List.copyOf(known.values()), refusals);
     }
 
     /** The unit with this id or SSCC, if this organisation may see it. */
@@ -160,7 +160,7 @@ public class SelectionResolver {
     }
 
     /** The units that this organisation may move, by the name that was given; faults of the others go to {@code wrong}. */
-    public Map<String, BrandShare> units(OrganisationId self, Collection<String> named, Consumer<Recorded.Trouble> wrong) {
+    public Map<String, BrandShare> units(OrganisationId self, Collection<String> named, Consumer<Refusal> wrong) {
         Map<String, Content> contents = contents(self, named);
         if (contents.size() < Set.copyOf(named).size()) {
             // the read model may not have a very recent shipment yet
@@ -169,17 +169,17 @@ public class SelectionResolver {
         }
         for (String name : named) {
             if (!contents.containsKey(name)) {
-                wrong.accept(new Recorded.Trouble(name.trim(), "capture.unknown-unit"));
+                wrong.accept(new Refusal(name.trim(), "capture.unknown-unit"));
             }
         }
         Map<String, Optional<IssuedItem>> batches = new HashMap<>();
         Map<String, BrandShare> shares = new LinkedHashMap<>();
         contents.forEach((name, content) -> {
             List<IssuedItem> found = content.refs().stream()
-                    .flatMap(ref -> batches.computeIfAbsent(ref, r -> familiar.locateFirst(self, r)).stream())
+                    .flatMap(ref -> batches.computeIfAbsent(ref, r -> visibleCodes.locateFirst(self, r)).stream())
                     .toList();
             if (found.isEmpty()) {
-                wrong.accept(new Recorded.Trouble(name.trim(), "capture.empty-unit"));
+                wrong.accept(new Refusal(name.trim(), "capture.empty-unit"));
             } else {
                 shares.put(name, share(self, content, found));
             }

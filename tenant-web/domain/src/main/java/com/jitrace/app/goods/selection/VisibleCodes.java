@@ -22,31 +22,31 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class VisibleCodes {
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final Organisations organisations;
 
     @Inject
-    VisibleCodes(CodeLookup decoding, Organisations organisations) {
-        this.decoding = decoding;
+    VisibleCodes(CodeLookup codeLookup, Organisations organisations) {
+        this.codeLookup = codeLookup;
         this.organisations = organisations;
     }
 
     /** The items of these codes; codes that do not exist or that this organisation may not see are left out. */
     public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
         Set<OrganisationId> brands = brands(self);
-        Map<Code, IssuedItem> familiar = new LinkedHashMap<>(decoding.locate(codes));
-        familiar.values().removeIf(item -> !brands.contains(item.brand()));
-        return familiar;
+        Map<Code, IssuedItem> visibleCodes = new LinkedHashMap<>(codeLookup.locate(codes));
+        visibleCodes.values().removeIf(item -> !brands.contains(item.brand()));
+        return visibleCodes;
     }
 
     /** The first item of a batch, if this organisation works for its brand. */
     public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
-        return decoding.locateFirst(ref).filter(item -> brands(self).contains(item.brand()));
+        return codeLookup.locateFirst(ref).filter(item -> brands(self).contains(item.brand()));
     }
 
     /** Visible codes that differ from a mistyped one by one typing error. */
     public List<Code> nearest(OrganisationId self, String mistyped) {
-        return List.copyOf(locate(self, decoding.nearest(mistyped)).keySet());
+        return List.copyOf(locate(self, codeLookup.nearest(mistyped)).keySet());
     }
 
     private Set<OrganisationId> brands(OrganisationId self) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.outcome.Recorded.Trouble;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Compares what is and will be in an item with its bill of material. It has no side effects, so that tests can produce every fault directly.
  *
  * @param lines one for each line of the bill with traced parts
- * @param troubles why it cannot be built, each with the key of a text that says what to do
+ * @param refusals why it cannot be built, each with the key of a text that says what to do
  */
-public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
+public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
     /**
      * One part number.
      *
@@ -33,20 +33,20 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
 
     public AsBuilt {
         lines = List.copyOf(lines);
-        troubles = List.copyOf(troubles);
+        refusals = List.copyOf(refusals);
     }
 
     public boolean complete() {
         return lines.stream().allMatch(line -> line.missing() == 0);
     }
 
-    /** @param whole whether missing parts are a trouble */
+    /** @param whole whether missing parts are a refusal */
     static AsBuilt of(Bill bill, AssemblySnapshot bench, boolean whole) {
-        List<Trouble> troubles = new ArrayList<>(bench.troubles());
-        bench.item().flatMap(AsBuilt::fault).ifPresent(troubles::add);
+        List<Refusal> refusals = new ArrayList<>(bench.refusals());
+        bench.item().flatMap(AsBuilt::fault).ifPresent(refusals::add);
         if (bill.version() == 0) {
-            troubles.add(new Trouble("", "assembly.no-bill"));
-            return new AsBuilt(List.of(), troubles);
+            refusals.add(new Refusal("", "assembly.no-bill"));
+            return new AsBuilt(List.of(), refusals);
         }
         Map<String, Long> added = new HashMap<>();
         Map<String, Bill.Line> designed = new HashMap<>();
@@ -59,7 +59,7 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
                             room(bill, bench, added, part.productId()),
                             1));
             fault.ifPresentOrElse(
-                    code -> troubles.add(new Trouble(part.code(), code)),
+                    code -> refusals.add(new Refusal(part.code(), code)),
                     () -> added.merge(part.productId(), 1L, Long::sum));
         }
         for (AssemblySnapshot.Counted some : bench.counted()) {
@@ -70,7 +70,7 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
                             room(bill, bench, added, some.productId()),
                             some.quantity()));
             fault.ifPresentOrElse(
-                    code -> troubles.add(new Trouble(some.lot(), code)),
+                    code -> refusals.add(new Refusal(some.lot(), code)),
                     () -> added.merge(some.productId(), some.quantity(), Long::sum));
         }
         List<Line> lines = bill.lines().stream()
@@ -81,31 +81,31 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
         if (whole) {
             lines.stream()
                     .filter(line -> line.missing() > 0)
-                    .forEach(line -> troubles.add(new Trouble(line.designed().part(), "assembly.missing")));
+                    .forEach(line -> refusals.add(new Refusal(line.designed().part(), "assembly.missing")));
         }
         if (bench.parts().isEmpty() && bench.counted().isEmpty()) {
-            troubles.add(new Trouble("", "assembly.no-parts"));
+            refusals.add(new Refusal("", "assembly.no-parts"));
         }
-        return new AsBuilt(lines, troubles);
+        return new AsBuilt(lines, refusals);
     }
 
     /** For an item that is unknown or with another organisation: its bill of material is not for this one. */
     static AsBuilt withoutBill(AssemblySnapshot bench) {
-        return new AsBuilt(List.of(), bench.troubles())
+        return new AsBuilt(List.of(), bench.refusals())
                 .and(bench.item().flatMap(AsBuilt::fault).stream().toList());
     }
 
     /** The same with further reasons against building in these parts. */
-    AsBuilt and(List<Trouble> more) {
+    AsBuilt and(List<Refusal> more) {
         return new AsBuilt(
-                lines, Stream.concat(troubles.stream(), more.stream()).toList());
+                lines, Stream.concat(refusals.stream(), more.stream()).toList());
     }
 
     AsBuilt without(String code) {
         return new AsBuilt(
                 lines,
-                troubles.stream()
-                        .filter(trouble -> !trouble.code().equals(code))
+                refusals.stream()
+                        .filter(refusal -> !refusal.code().equals(code))
                         .toList());
     }
 
@@ -126,14 +126,14 @@ public record AsBuilt(List<Line> lines, List<Trouble> troubles) {
         return pieces > room ? Optional.of("assembly.surplus") : Optional.empty();
     }
 
-    private static Optional<Trouble> fault(AssemblySnapshot.Piece item) {
+    private static Optional<Refusal> fault(AssemblySnapshot.Piece item) {
         String code = switch (item.state().status()) {
             case ItemState.RELEASED ->
                 !item.held() ? "assembly.item-not-here" : item.state().unit().isEmpty() ? "" : "assembly.item-packed";
             case ItemState.ISSUED -> "assembly.item-not-commissioned";
             default -> "assembly.item-not-here";
         };
-        return code.isEmpty() ? Optional.empty() : Optional.of(new Trouble(item.code(), code));
+        return code.isEmpty() ? Optional.empty() : Optional.of(new Refusal(item.code(), code));
     }
 
     private static Optional<String> fault(AssemblySnapshot bench, AssemblySnapshot.Piece part) {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.outcome.Recorded.Trouble;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -89,7 +89,7 @@ public class AssemblingItems {
     /** Compares the scanned parts with the bill of material; writes nothing. */
     public AsBuilt compare(Scanned scanned, boolean whole) {
         if (scanned.tooMuch()) {
-            return new AsBuilt(List.of(), List.of(new Trouble("", "capture.too-many-items")));
+            return new AsBuilt(List.of(), List.of(new Refusal("", "capture.too-many-items")));
         }
         LotPicker.Picked picked = picked(scanned, (session, brand) -> picker.fromStock(session, brand, scanned));
         return compare(look(picked), picked, whole);
@@ -115,14 +115,14 @@ public class AssemblingItems {
                         || item.brand().equals(user.required().organisation()))
                 .map(item -> {
                     Bill bill = bill(item);
-                    List<Trouble> byCode = bill.lines().stream()
+                    List<Refusal> byCode = bill.lines().stream()
                             .filter(line -> line.tracing() == Tracing.PIECE
                                     && picked.products().contains(line.part()))
-                            .map(line -> new Trouble(line.part(), "assembly.not-counted"))
+                            .map(line -> new Refusal(line.part(), "assembly.not-counted"))
                             .toList();
                     AsBuilt built = AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole)
                             .and(byCode)
-                            .and(picked.troubles())
+                            .and(picked.refusals())
                             .and(heldBack(bench));
                     return isMadeNow(item) ? built.without("assembly.item-not-commissioned") : built;
                 })
@@ -136,17 +136,17 @@ public class AssemblingItems {
     }
 
     /** Parts and lots that this organisation holds back because of their quality. */
-    private List<Trouble> heldBack(AssemblySnapshot bench) {
+    private List<Refusal> heldBack(AssemblySnapshot bench) {
         return databases.of(user.required().organisation(), session -> {
             Holds holds = new Holds(session);
-            List<Trouble> held = new ArrayList<>();
+            List<Refusal> held = new ArrayList<>();
             bench.parts().stream()
                     .filter(part -> !holds.on(part.state().lot(), part.ref(), part.index(), part.index())
                             .isEmpty())
-                    .forEach(part -> held.add(new Trouble(part.code(), "assembly.on-hold")));
+                    .forEach(part -> held.add(new Refusal(part.code(), "assembly.on-hold")));
             bench.counted().stream()
                     .filter(some -> !holds.on(some.lot(), "", 0, 0).isEmpty())
-                    .forEach(some -> held.add(new Trouble(some.lot(), "assembly.on-hold")));
+                    .forEach(some -> held.add(new Refusal(some.lot(), "assembly.on-hold")));
             return held;
         });
     }
@@ -165,12 +165,12 @@ public class AssemblingItems {
      */
     public Recorded assemble(Scanned scanned, boolean whole, Optional<PlaceInput> where) {
         if (scanned.tooMuch()) {
-            return refused(new Trouble("", "capture.too-many-items"));
+            return refused(new Refusal("", "capture.too-many-items"));
         }
         LotPicker.Picked picked = picked(scanned, (session, brand) -> picker.fromStock(session, brand, scanned));
         AssemblySnapshot bench = look(picked);
         AsBuilt built = compare(bench, picked, whole);
-        return built.troubles().isEmpty() && bench.item().isPresent()
+        return built.refusals().isEmpty() && bench.item().isPresent()
                 ? building.assemble(
                         work(
                                 bench,
@@ -180,35 +180,35 @@ public class AssemblingItems {
                                         bench.item().filter(this::isMadeNow).stream()
                                                 .toList())),
                         where)
-                : new Recorded.NotRecorded(built.troubles());
+                : new Recorded.NotRecorded(built.refusals());
     }
 
     /** Takes parts out, for rework or for use elsewhere. The validators check that each part is in the item. */
     public Recorded takeOut(Scanned scanned, Optional<PlaceInput> where) {
         if (scanned.tooMuch()) {
-            return refused(new Trouble("", "capture.too-many-items"));
+            return refused(new Refusal("", "capture.too-many-items"));
         }
         AssemblySnapshot alone = building.look(scanned.item(), List.of(), List.of());
         if (alone.item().isEmpty()) {
-            return new Recorded.NotRecorded(alone.troubles());
+            return new Recorded.NotRecorded(alone.refusals());
         }
         LotPicker.Picked picked = picked(
                 scanned,
                 (session, brand) ->
                         picker.fromItem(session, brand, scanned, alone.item().get()));
         AssemblySnapshot bench = look(picked);
-        List<Trouble> troubles = new ArrayList<>(bench.troubles());
-        troubles.addAll(picked.troubles());
+        List<Refusal> refusals = new ArrayList<>(bench.refusals());
+        refusals.addAll(picked.refusals());
         bench.item()
                 .filter(item -> !item.held() || !item.state().status().equals(ItemState.RELEASED))
-                .ifPresent(item -> troubles.add(new Trouble(item.code(), "assembly.item-not-here")));
+                .ifPresent(item -> refusals.add(new Refusal(item.code(), "assembly.item-not-here")));
         bench.parts().stream()
                 .filter(part -> part.state().status().equals(ItemState.RELEASED) && part.held())
-                .forEach(part -> troubles.add(new Trouble(part.code(), "assembly.not-inside")));
-        if (bench.parts().isEmpty() && bench.counted().isEmpty() && troubles.isEmpty()) {
-            troubles.add(new Trouble("", "assembly.no-parts"));
+                .forEach(part -> refusals.add(new Refusal(part.code(), "assembly.not-inside")));
+        if (bench.parts().isEmpty() && bench.counted().isEmpty() && refusals.isEmpty()) {
+            refusals.add(new Refusal("", "assembly.no-parts"));
         }
-        return troubles.isEmpty() && bench.item().isPresent()
+        return refusals.isEmpty() && bench.item().isPresent()
                 ? building.disassemble(
                         work(
                                 bench,
@@ -217,7 +217,7 @@ public class AssemblingItems {
                                         "",
                                         bench.item().stream().toList())),
                         where)
-                : new Recorded.NotRecorded(troubles);
+                : new Recorded.NotRecorded(refusals);
     }
 
     private Consumer<Session> step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
@@ -235,7 +235,7 @@ public class AssemblingItems {
     /** Records that items were scrapped, with a reason of up to 300 characters; this is final. */
     public Recorded scrap(List<String> codes, String reason, Optional<PlaceInput> where) {
         if (reason.length() > BenchStep.WORDS_CHARACTERS_MAX) {
-            return refused(new Trouble("", "receiving.words"));
+            return refused(new Refusal("", "receiving.words"));
         }
         List<AssemblySnapshot.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
                 ? List.of()
@@ -247,13 +247,13 @@ public class AssemblingItems {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Recorded count(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
-            return refused(new Trouble(label, "capture.lot-form"));
+            return refused(new Refusal(label, "capture.lot-form"));
         }
         boolean own = databases.of(
                 user.required().organisation(),
                 session -> catalogue.find(session, product).isPresent());
         if (!own) {
-            return refused(new Trouble(product, "assembly.bill-product"));
+            return refused(new Refusal(product, "assembly.bill-product"));
         }
         return flow(flow).orElseGet(() -> building.countLabelled(product, label.trim(), flow, where));
     }
@@ -262,7 +262,7 @@ public class AssemblingItems {
     public Recorded count(OrganisationId brand, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         return lot.matches("[0-9a-f]{32}")
                 ? flow(flow).orElseGet(() -> building.count(brand, flow, lot, where))
-                : refused(new Trouble(lot, "assembly.lot-unknown"));
+                : refused(new Refusal(lot, "assembly.lot-unknown"));
     }
 
     /** Counted pieces that this organisation holds. */
@@ -273,15 +273,15 @@ public class AssemblingItems {
 
     private static Optional<Recorded> flow(AssemblyRecorder.Flow flow) {
         if (flow.quantity() < 1 || flow.quantity() > Limits.NUMBER_MAX) {
-            return Optional.of(refused(new Trouble("", "assembly.quantity")));
+            return Optional.of(refused(new Refusal("", "assembly.quantity")));
         }
         boolean over = flow.way() == Stock.Flow.OVER;
         return over != flow.to().filter(to -> to.matches("[0-9a-f]{32}")).isPresent()
-                ? Optional.of(refused(new Trouble("", "capture.unknown-addressee")))
+                ? Optional.of(refused(new Refusal("", "capture.unknown-addressee")))
                 : Optional.empty();
     }
 
-    private static Recorded refused(Trouble trouble) {
-        return new Recorded.NotRecorded(List.of(trouble));
+    private static Recorded refused(Refusal refusal) {
+        return new Recorded.NotRecorded(List.of(refusal));
     }
 }

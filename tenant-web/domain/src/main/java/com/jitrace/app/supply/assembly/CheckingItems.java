@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.outcome.Obstacle;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.account.Allowed;
@@ -40,31 +40,31 @@ public class CheckingItems {
     }
 
     /** Releases all these items or none; returns what speaks against it. */
-    public List<Recorded.Trouble> release(List<String> codes, String words) {
+    public List<Refusal> release(List<String> codes, String words) {
         if (codes.isEmpty() || codes.size() > AssemblingItems.CODES_MAX) {
-            return List.of(new Recorded.Trouble("", "assembly.check-items"));
+            return List.of(new Refusal("", "assembly.check-items"));
         }
         if (words.length() > BenchStep.WORDS_CHARACTERS_MAX) {
-            return List.of(new Recorded.Trouble("", "receiving.words"));
+            return List.of(new Refusal("", "receiving.words"));
         }
         SignedIn who = user.required();
         AssemblySnapshot bench = building.look(codes.getFirst(), codes, List.of());
         return databases.of(who.organisation(), session -> {
-            List<Recorded.Trouble> troubles = Stream.concat(
-                            bench.troubles().stream().distinct(),
+            List<Refusal> refusals = Stream.concat(
+                            bench.refusals().stream().distinct(),
                             bench.parts().stream()
                                     .flatMap(
                                             item -> fault(session, item)
-                                                    .map(code -> new Recorded.Trouble(item.code(), code))
+                                                    .map(code -> new Refusal(item.code(), code))
                                                     .stream()))
                     .toList();
-            if (troubles.isEmpty()) {
+            if (refusals.isEmpty()) {
                 bench.parts()
                         .forEach(item -> new BenchStep(
                                         BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis())
                                 .keep(session, item));
             }
-            return troubles;
+            return refusals;
         });
     }
 
@@ -75,7 +75,7 @@ public class CheckingItems {
         if (!item.held() || !item.state().status().equals(ItemState.RELEASED)) {
             return Optional.of("assembly.item-not-here");
         }
-        Obstacle obstacle = unfinished
+        BlockReason obstacle = unfinished
                 .among(session, "sell", item.ref(), new Run.Span(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -40,7 +40,7 @@ class LotPicker {
      *
      * @param products the part numbers of these lots
      */
-    record Picked(AssemblingItems.Scanned scanned, Set<String> products, List<Recorded.Trouble> troubles) {}
+    record Picked(AssemblingItems.Scanned scanned, Set<String> products, List<Refusal> refusals) {}
 
     private final ReadModel model;
     private final Lots lots;
@@ -80,7 +80,7 @@ class LotPicker {
         List<String> parts = new ArrayList<>(scanned.parts());
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         Set<String> products = new HashSet<>();
-        List<Recorded.Trouble> troubles = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
             List<StoredRecord> records =
@@ -110,12 +110,12 @@ class LotPicker {
                             .distinct()
                             .count()
                     > 1) {
-                troubles.add(new Recorded.Trouble(amount.lot(), "assembly.several-lots"));
+                refusals.add(new Refusal(amount.lot(), "assembly.several-lots"));
             } else if (parts.size() < wanted) {
-                troubles.add(new Recorded.Trouble(amount.lot(), "assembly.lot-short"));
+                refusals.add(new Refusal(amount.lot(), "assembly.lot-short"));
             }
         }
-        return new Picked(new AssemblingItems.Scanned(scanned.item(), parts, counted), products, troubles);
+        return new Picked(new AssemblingItems.Scanned(scanned.item(), parts, counted), products, refusals);
     }
 
     private BitSet usable(Session session, Party brand, String ref) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.UnfinishedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -52,33 +52,33 @@ public class UnfinishedItems implements UnfinishedGoods {
     }
 
     @Override
-    public Map<Integer, Obstacle> among(Session session, String act, String ref, Run.Span items) {
+    public Map<Integer, BlockReason> among(Session session, String act, String ref, Run.Span items) {
         String product =
                 model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
         List<Version> bills = versions(session, product);
         if (bills.isEmpty()) {
             return Map.of();
         }
-        Map<Integer, Obstacle> found = ofMadeItems(session, ref, items);
+        Map<Integer, BlockReason> found = ofMadeItems(session, ref, items);
         List<Integer> incomplete = incomplete(session, bills, ref, items);
         if (!incomplete.isEmpty() && act.equals("ship") && isBuiltByPartners(session, product)) {
-            incomplete.forEach(index -> found.remove(index, Obstacle.UNCHECKED));
+            incomplete.forEach(index -> found.remove(index, BlockReason.UNCHECKED));
         } else {
-            incomplete.forEach(index -> found.put(index, Obstacle.INCOMPLETE));
+            incomplete.forEach(index -> found.put(index, BlockReason.INCOMPLETE));
         }
         return found;
     }
 
-    private Map<Integer, Obstacle> ofMadeItems(Session session, String ref, Run.Span items) {
+    private Map<Integer, BlockReason> ofMadeItems(Session session, String ref, Run.Span items) {
         List<Made> made = Sql.of(MADE, ref, items.first(), items.last())
                 .list(session, row -> new Made(row.getInt(1), row.getBoolean(2)));
         BitSet blocked = made.isEmpty() ? new BitSet() : new BlockedContents(session, model).among(ref, items);
-        Map<Integer, Obstacle> found = new TreeMap<>();
+        Map<Integer, BlockReason> found = new TreeMap<>();
         for (Made one : made) {
             if (blocked.get(one.item())) {
-                found.put(one.item(), Obstacle.BLOCKED_PARTS);
+                found.put(one.item(), BlockReason.BLOCKED_PARTS);
             } else if (!one.checked()) {
-                found.put(one.item(), Obstacle.UNCHECKED);
+                found.put(one.item(), BlockReason.UNCHECKED);
             }
         }
         return found;

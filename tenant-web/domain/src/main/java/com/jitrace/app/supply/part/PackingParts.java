@@ -3,7 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CaseLabel;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.packing.FillingCases;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.recording.Commissioning;
@@ -78,7 +78,7 @@ public class PackingParts {
     }
 
     private static PackingIntoCases.Outcome refused(String code) {
-        return new PackingIntoCases.Stopped(List.of(new Recorded.Trouble("", code)));
+        return new PackingIntoCases.Stopped(List.of(new Refusal("", code)));
     }
 
     /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */

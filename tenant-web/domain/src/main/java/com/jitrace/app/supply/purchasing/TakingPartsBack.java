@@ -2,6 +2,7 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -57,7 +58,7 @@ public class TakingPartsBack {
                         "SELECT p.ref, p.item_index FROM ? AND p.scan_id = ?", returned(customer), Sql.ascii(parcel))
                 .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(2))));
         return parts.isEmpty()
-                ? new Recorded.NotRecorded(List.of(new Recorded.Trouble("", "purchasing.no-parcel")))
+                ? new Recorded.NotRecorded(List.of(new Refusal("", "purchasing.no-parcel")))
                 : moving.receive(new Selection.OfRanges(parts), where);
     }
 

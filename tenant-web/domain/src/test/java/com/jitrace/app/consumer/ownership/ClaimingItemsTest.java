@@ -11,6 +11,7 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -58,8 +59,8 @@ class ClaimingItemsTest {
         assertThat(BAGS.asBrand(() -> APPLICATION.the(MovingItems.class).takeBack(only(buyer), Optional.empty())))
                 .isInstanceOfSatisfying(
                         Recorded.NotRecorded.class,
-                        not -> assertThat(not.troubles())
-                                .extracting(Recorded.Trouble::code)
+                        not -> assertThat(not.refusals())
+                                .extracting(Refusal::code)
                                 .containsExactly("capture.owned"));
     }
 

@@ -132,7 +132,7 @@ class ImportingMovementsTest {
                         new Selection.Codes(IntStream.range(0, 4_200)
                                 .mapToObj(i -> codes.get(2 * i).value())
                                 .toList()));
-        assertThat(some.troubles()).isEmpty();
+        assertThat(some.refusals()).isEmpty();
         assertThat(some.shares()).extracting(BrandShare::count).containsExactly(1_500, 1_500, 1_200);
         String swapped = codes.stream()
                 .map(Code::value)

@@ -3,8 +3,8 @@ package com.jitrace.app.goods.packing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.RecordedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.ListingUnits;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -58,8 +58,8 @@ class PackingIntoCasesTest {
         PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped)
                 wine.asBrand(() -> APPLICATION.the(PackingIntoCases.class).pack(line, Optional.of(TestChannel.LYON)));
 
-        assertThat(stopped.troubles())
-                .extracting(Recorded.Trouble::code)
+        assertThat(stopped.refusals())
+                .extracting(Refusal::code)
                 .containsExactly("capture.released", "cases.lot-too-late");
     }
 
@@ -70,8 +70,8 @@ class PackingIntoCasesTest {
 
         PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) pack(wine.items(0, 17), 6, true);
 
-        assertThat(stopped.troubles())
-                .extracting(Recorded.Trouble::subject, Recorded.Trouble::code)
+        assertThat(stopped.refusals())
+                .extracting(Refusal::subject, Refusal::code)
                 .containsExactly(tuple(wine.ref() + "/6-11", "capture.packed"));
         assertThat(newest(1).getFirst().id()).isEqualTo(before);
         APPLICATION.settle();

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RecordingTest {
-    private static final Recording.Wanted SALE = new Recording.Wanted("sell", Set.of("p"), Optional.of("DE-HH"), 100);
+    private static final Recording.RequiredScope SALE = new Recording.RequiredScope("sell", Set.of("p"), Optional.of("DE-HH"), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.outcome.Recorded.Trouble;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Tracing;
@@ -44,7 +44,7 @@ class AsBuiltTest {
         wheels(4);
         counted.add(new AssemblySnapshot.Counted(LOT, SCREW, 20, 100));
         AsBuilt built = build(true);
-        assertThat(built.troubles()).isEmpty();
+        assertThat(built.refusals()).isEmpty();
         assertThat(built.complete()).isTrue();
         assertThat(built.lines()).as("oil is not followed").hasSize(2);
     }
@@ -52,10 +52,10 @@ class AsBuiltTest {
     @Test
     void whatIsMissingIsAFaultUnlessMoreFollows() {
         wheels(3);
-        assertThat(build(true).troubles())
+        assertThat(build(true).refusals())
                 .containsExactlyInAnyOrder(
-                        new Trouble(WHEEL, "assembly.missing"), new Trouble(SCREW, "assembly.missing"));
-        assertThat(build(false).troubles()).isEmpty();
+                        new Refusal(WHEEL, "assembly.missing"), new Refusal(SCREW, "assembly.missing"));
+        assertThat(build(false).refusals()).isEmpty();
         assertThat(build(false).lines().stream().mapToLong(AsBuilt.Line::missing))
                 .containsExactlyInAnyOrder(1L, 20L);
     }
@@ -65,7 +65,7 @@ class AsBuiltTest {
         inside.put(WHEEL, 2L);
         inside.put(SCREW, 20L);
         wheels(2);
-        assertThat(build(true).troubles()).isEmpty();
+        assertThat(build(true).refusals()).isEmpty();
         wheels(1);
         assertThat(codes()).containsExactly("assembly.surplus");
     }
@@ -125,11 +125,11 @@ class AsBuiltTest {
     private String cause(AssemblySnapshot.Piece part) {
         parts.clear();
         parts.add(part);
-        return build(false).troubles().get(0).code();
+        return build(false).refusals().get(0).code();
     }
 
     private List<String> codes() {
-        return build(false).troubles().stream().map(Trouble::code).toList();
+        return build(false).refusals().stream().map(Refusal::code).toList();
     }
 
     private AsBuilt build(boolean whole) {

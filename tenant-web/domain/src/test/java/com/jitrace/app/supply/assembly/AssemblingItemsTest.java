@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
@@ -168,7 +169,7 @@ class AssemblingItemsTest {
 
     private List<String> check(String code) {
         return works.clerk(CheckingItems.class, it -> it.release(List.of(code), "")).stream()
-                .map(Recorded.Trouble::code)
+                .map(Refusal::code)
                 .toList();
     }
 
@@ -183,7 +184,7 @@ class AssemblingItemsTest {
 
     private static List<String> faults(Recorded recorded) {
         return recorded instanceof Recorded.NotRecorded not
-                ? not.troubles().stream().map(Recorded.Trouble::code).toList()
+                ? not.refusals().stream().map(Refusal::code).toList()
                 : List.of();
     }
 }

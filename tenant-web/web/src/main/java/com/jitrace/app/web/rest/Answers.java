@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest;
 
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -48,8 +49,8 @@ final class Answers {
         return recorded(recorded, Language.ENGLISH, Map.of());
     }
 
-    /** @param sent the request's codes by the trouble that they have */
-    static Response recorded(Recorded recorded, Language language, Map<Recorded.Trouble, List<String>> sent) {
+    /** @param sent the request's codes by the refusal that they have */
+    static Response recorded(Recorded recorded, Language language, Map<Refusal, List<String>> sent) {
         if (recorded instanceof Recorded.Waiting waiting) {
             JsonArrayBuilder submissions = JsonFactory.array();
             waiting.outboxIds().forEach(submissions::add);
@@ -62,23 +63,23 @@ final class Answers {
                     .build();
         }
         List<Fault> faults = ((Recorded.NotRecorded) recorded)
-                .troubles().stream()
-                        .map(trouble -> fault(trouble, sent.getOrDefault(trouble, List.of()), Texts.in(language)))
+                .refusals().stream()
+                        .map(refusal -> fault(refusal, sent.getOrDefault(refusal, List.of()), Texts.in(language)))
                         .toList();
         return refused("NOT_RECORDED", "Nothing was recorded", faults);
     }
 
-    private static Fault fault(Recorded.Trouble trouble, List<String> sent, Texts texts) {
-        String detail = trouble.hindrance()
+    private static Fault fault(Refusal refusal, List<String> sent, Texts texts) {
+        String detail = refusal.blocked()
                 .map(one -> {
                     int count = one.goods().count();
                     String name = count == 1 && !sent.isEmpty()
                             ? LabelText.of(sent.getFirst()).serial()
-                            : trouble.subject();
-                    return texts.say(trouble.code(), name, count, one.other(), one.remedy());
+                            : refusal.subject();
+                    return texts.say(refusal.code(), name, count, one.other(), one.remedy());
                 })
-                .orElseGet(() -> trouble.sentence(texts));
-        return new Fault(trouble.subject(), trouble.code(), detail, sent);
+                .orElseGet(() -> refusal.sentence(texts));
+        return new Fault(refusal.subject(), refusal.code(), detail, sent);
     }
 
     /** 422 with every fault; API clients can rely on the codes, not on the sentences. */

@@ -63,17 +63,17 @@ public class AssembliesResource {
                         .add("inside", line.inside())
                         .add("added", line.added())
                         .add("missing", line.missing())));
-        JsonArrayBuilder troubles = JsonFactory.array();
-        built.troubles().stream()
-                .map(trouble -> Answers.Fault.of(trouble.subject(), trouble.code()))
-                .forEach(fault -> troubles.add(JsonFactory.object()
+        JsonArrayBuilder refusals = JsonFactory.array();
+        built.refusals().stream()
+                .map(refusal -> Answers.Fault.of(refusal.subject(), refusal.code()))
+                .forEach(fault -> refusals.add(JsonFactory.object()
                         .add("subject", fault.subject())
                         .add("code", fault.code())
                         .add("detail", fault.detail())));
         return JsonFactory.object()
                 .add("complete", built.complete())
                 .add("lines", lines)
-                .add("troubles", troubles)
+                .add("troubles", refusals)
                 .build();
     }
 

@@ -141,7 +141,7 @@ public class MovementsResource {
                                     + received.outboxIds().get(0)))
                             .build();
         }
-        return recorded(request, new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
+        return recorded(request, new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).refusals()));
     }
 
     /** The place is required, because consumers see the city and region of a sale; {@code "at"} is its time. */
@@ -230,7 +230,7 @@ public class MovementsResource {
                     .location(URI.create("/api/v1/submissions/" + waiting.outboxId()))
                     .build();
         }
-        return recorded(request, new Recorded.NotRecorded(((PackingItems.NotPacked) outcome).troubles()));
+        return recorded(request, new Recorded.NotRecorded(((PackingItems.NotPacked) outcome).refusals()));
     }
 
     private Response recorded(JsonObject request, Recorded outcome) {
@@ -238,7 +238,7 @@ public class MovementsResource {
                 outcome,
                 Requests.language(address),
                 outcome instanceof Recorded.NotRecorded refused && request.get("codes") instanceof JsonArray
-                        ? naming.among(new Selection.Codes(Requests.texts(request, "codes")), refused.troubles())
+                        ? naming.among(new Selection.Codes(Requests.texts(request, "codes")), refused.refusals())
                         : Map.of());
     }
 

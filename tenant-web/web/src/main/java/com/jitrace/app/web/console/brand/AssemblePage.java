@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.goods.selection.Selection;
@@ -86,20 +87,20 @@ public class AssemblePage {
     /** Records the final check of built items. */
     public @Nullable String release() {
         List<String> codes = Selection.Codes.of(checked).typed();
-        List<Recorded.Trouble> troubles = checking.release(codes, words);
-        return troubles.isEmpty()
+        List<Refusal> refusals = checking.release(codes, words);
+        return refusals.isEmpty()
                 ? shell.go("assemble", "assembly.checked")
-                : outcome.tell("assemble", "release", new Recorded.NotRecorded(troubles));
+                : outcome.tell("assemble", "release", new Recorded.NotRecorded(refusals));
     }
 
     /** The same result with the names of part numbers in place of their ids. */
     private Recorded named(Recorded recorded) {
         return recorded instanceof Recorded.NotRecorded not
-                ? new Recorded.NotRecorded(not.troubles().stream()
-                        .map(one -> new Recorded.Trouble(
+                ? new Recorded.NotRecorded(not.refusals().stream()
+                        .map(one -> new Refusal(
                                 one.subject().matches("[0-9a-f]{32}") ? names.product(one.subject()) : one.subject(),
                                 one.code(),
-                                one.hindrance()))
+                                one.blocked()))
                         .toList())
                 : recorded;
     }
@@ -135,7 +136,7 @@ public class AssemblePage {
     }
 
     public boolean isReady() {
-        return built != null && built.troubles().isEmpty();
+        return built != null && built.refusals().isEmpty();
     }
 
     public List<Row> rows() {
@@ -154,9 +155,9 @@ public class AssemblePage {
     public List<Fault> faults() {
         return built == null
                 ? List.of()
-                : built.troubles().stream()
-                        .map(trouble ->
-                                new Fault(shell.items(names.product(trouble.subject())), shell.say(trouble.code())))
+                : built.refusals().stream()
+                        .map(refusal ->
+                                new Fault(shell.items(names.product(refusal.subject())), shell.say(refusal.code())))
                         .toList();
     }
 

@@ -49,7 +49,7 @@ public class CasesPage {
                     : shell.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
         }
         PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) done;
-        return outcome.tell("units", "pack", new Recorded.NotRecorded(stopped.troubles()));
+        return outcome.tell("units", "pack", new Recorded.NotRecorded(stopped.refusals()));
     }
 
     /** The orders for choosing, with their items that are not released. */

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.brand;
 import com.jitrace.app.goods.movement.MovingItems;
 import com.jitrace.app.goods.movement.PackingItems;
 import com.jitrace.app.goods.movement.ReleasingCodes;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.packing.NumberingUnits;
 import com.jitrace.app.goods.recording.LastPlaces;
@@ -109,7 +109,7 @@ public class GoodsPage {
         place.where().ifPresent(places::keep);
         return switch (here.text("act")) {
             case "release" -> release();
-            case "ship" -> ship(MovingItems.Opened.ASK);
+            case "ship" -> ship(MovingItems.PartialCase.ASK);
             case "receive" -> receive();
             case "sell" -> sell();
             case "return" -> takeBack();
@@ -138,18 +138,18 @@ public class GoodsPage {
 
     /** Ships cases as a whole when only some of their items are named. */
     public @Nullable String shipWhole() {
-        return ship(MovingItems.Opened.WHOLE);
+        return ship(MovingItems.PartialCase.WHOLE);
     }
 
     /** Takes the named items out of their cases and ships them. */
     public @Nullable String shipPieces() {
-        return ship(MovingItems.Opened.PIECES);
+        return ship(MovingItems.PartialCase.PIECES);
     }
 
-    private @Nullable String ship(MovingItems.Opened opened) {
+    private @Nullable String ship(MovingItems.PartialCase opened) {
         return to.isEmpty()
                 ? shell.refuseAt("to", shell.say("goods.no-addressee"))
-                : at("ship", where -> offering(Obstacle.TORN, SHIP_WHOLE, moving.ship(contents(), to, where, opened)));
+                : at("ship", where -> offering(BlockReason.TORN, SHIP_WHOLE, moving.ship(contents(), to, where, opened)));
     }
 
     private @Nullable String receive() {
@@ -201,11 +201,11 @@ public class GoodsPage {
     }
 
     /** Offers a follow-up step when this obstacle is the only one. */
-    private Recorded offering(Obstacle obstacle, String step, Recorded recorded) {
+    private Recorded offering(BlockReason obstacle, String step, Recorded recorded) {
         if (recorded instanceof Recorded.NotRecorded not
-                && not.troubles().stream()
-                        .allMatch(trouble -> trouble.hindrance()
-                                .filter(hindrance -> hindrance.why() == obstacle)
+                && not.refusals().stream()
+                        .allMatch(refusal -> refusal.blocked()
+                                .filter(blocked -> blocked.why() == obstacle)
                                 .isPresent())) {
             offered = step;
         }
@@ -226,9 +226,9 @@ public class GoodsPage {
         if (packed instanceof PackingItems.Waiting waiting) {
             return shell.go(here.page(), "goods.recorded." + act, waiting.items(), waiting.label());
         }
-        Recorded not = new Recorded.NotRecorded(((PackingItems.NotPacked) packed).troubles());
+        Recorded not = new Recorded.NotRecorded(((PackingItems.NotPacked) packed).refusals());
         return outcome.tell(
-                here.page(), act, home.isBrand() ? offering(Obstacle.NOT_RELEASED, RELEASE_AND_PACK, not) : not);
+                here.page(), act, home.isBrand() ? offering(BlockReason.NOT_RELEASED, RELEASE_AND_PACK, not) : not);
     }
 
     private static Optional<String> named(String text) {

@@ -71,7 +71,7 @@ public class IncomingPage {
                     : shell.go("incoming", "delivery.received", received.items(), received.reported());
         }
         return outcome.tell(
-                "incoming", "receive", new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
+                "incoming", "receive", new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).refusals()));
     }
 
     /** The scanned texts; scanners may put several codes into one line. */

@@ -1,10 +1,11 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.RefusedRecords;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Shell;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Shows the result of a movement: the number of recorded items, or the obstacles with the goods concerned. */
 @RequestScoped
 class MovementOutcome {
-    private static final int TROUBLES_SHOWN_MAX = 10;
+    private static final int REFUSALS_SHOWN_MAX = 10;
 
     private final Shell shell;
     private final Phrases phrases;
@@ -34,34 +35,34 @@ class MovementOutcome {
             return shell.go(page, "goods.recorded." + act, waiting.items());
         }
         Recorded.NotRecorded not = (Recorded.NotRecorded) recorded;
-        not.troubles().stream().limit(TROUBLES_SHOWN_MAX).forEach(this::show);
-        int more = not.troubles().size() - TROUBLES_SHOWN_MAX;
+        not.refusals().stream().limit(REFUSALS_SHOWN_MAX).forEach(this::show);
+        int more = not.refusals().size() - REFUSALS_SHOWN_MAX;
         return more > 0 ? shell.refuse(shell.say("goods.more-troubles", more)) : null;
     }
 
-    private void show(Recorded.Trouble trouble) {
-        if (trouble.region().isPresent()) {
-            shell.refuseAt(shell.parameter("place-field"), sentence(trouble));
+    private void show(Refusal refusal) {
+        if (refusal.region().isPresent()) {
+            shell.refuseAt(shell.parameter("place-field"), sentence(refusal));
         } else {
-            shell.refuse(sentence(trouble));
+            shell.refuse(sentence(refusal));
         }
     }
 
-    private String sentence(Recorded.Trouble trouble) {
-        return trouble.hindrance()
+    private String sentence(Refusal refusal) {
+        return refusal.blocked()
                 .map(this::sentence)
-                .orElseGet(() -> (trouble.subject().isEmpty() ? "" : shell.items(trouble.subject()) + ": ")
-                        + trouble.sentence(shell.text()));
+                .orElseGet(() -> (refusal.subject().isEmpty() ? "" : shell.items(refusal.subject()) + ": ")
+                        + refusal.sentence(shell.text()));
     }
 
-    private String sentence(Hindrance hindrance) {
-        String other = hindrance.why() == Obstacle.UNDER_WAY ? phrases.party(hindrance.other()) : hindrance.other();
+    private String sentence(BlockedGoods blocked) {
+        String other = blocked.why() == BlockReason.UNDER_WAY ? phrases.party(blocked.other()) : blocked.other();
         return shell.say(
-                hindrance.why().code(),
-                name(hindrance.goods()),
-                hindrance.goods().count(),
+                blocked.why().code(),
+                name(blocked.goods()),
+                blocked.goods().count(),
                 other,
-                hindrance.remedy());
+                blocked.remedy());
     }
 
     /** The validators' finding about the goods, as a sentence. */

@@ -152,9 +152,9 @@ public class PartRecordsPage {
             return outcome.noPlace(place);
         }
         place.where().ifPresent(places::keep);
-        Optional<String> trouble = certificateTrouble();
-        if (trouble.isPresent()) {
-            return shell.refuse(trouble.get());
+        Optional<String> refusal = certificateTrouble();
+        if (refusal.isPresent()) {
+            return shell.refuse(refusal.get());
         }
         Map<String, Measured.Value> measured = new HashMap<>();
         for (Characteristic one : characteristics()) {

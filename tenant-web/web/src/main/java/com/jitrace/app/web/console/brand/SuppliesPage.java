@@ -182,7 +182,7 @@ public class SuppliesPage {
             return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
         }
         PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) result;
-        return outcome.tell("supplies", "pack", new Recorded.NotRecorded(stopped.troubles()));
+        return outcome.tell("supplies", "pack", new Recorded.NotRecorded(stopped.refusals()));
     }
 
     /** Whether the place is known and each chosen part is registered; otherwise the fault is shown. */

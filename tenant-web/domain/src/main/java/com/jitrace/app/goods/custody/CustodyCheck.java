@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.custody.ExpectedGoods.UnitState;
-import com.jitrace.app.goods.outcome.Hindrance;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
@@ -16,14 +16,14 @@ import java.util.Optional;
  * Predicts by the validators' rules (docs/spec/entries.md) why they would refuse a step, as far as that is certain. An organisation sees every entry
  * about goods that it holds or expects, and a brand every entry about items that it issued; for other goods no obstacle is reported.
  */
-public final class MovementRules {
+public final class CustodyCheck {
     /** @param other the party or the unit for the message, or "" */
-    private record Found(Obstacle why, String other) {
-        static Optional<Found> of(Obstacle why) {
+    private record Found(BlockReason why, String other) {
+        static Optional<Found> of(BlockReason why) {
             return Optional.of(new Found(why, ""));
         }
 
-        static Optional<Found> of(Obstacle why, String other) {
+        static Optional<Found> of(BlockReason why, String other) {
             return Optional.of(new Found(why, other));
         }
     }
@@ -38,31 +38,31 @@ public final class MovementRules {
      * @param author the party that signs
      * @param own whether it is the brand of the goods
      */
-    public MovementRules(ExpectedGoods goods, String author, boolean own) {
+    public CustodyCheck(ExpectedGoods goods, String author, boolean own) {
         this.goods = goods;
         this.author = author;
         this.own = own;
     }
 
     /** The obstacles for an act with these items; equal ones of neighbouring items are joined. */
-    public List<Hindrance> items(String act, List<BatchItems> items, String unit) {
-        List<Hindrance> all = new ArrayList<>();
+    public List<BlockedGoods> items(String act, List<BatchItems> items, String unit) {
+        List<BlockedGoods> all = new ArrayList<>();
         for (BatchItems some : items) {
             for (Ranges.Range range : some.ranges().ranges()) {
                 for (Run run : goods.items(some.batch(), range.first(), range.last())) {
                     found(act, run.state(), unit)
-                            .map(found -> Hindrance.of(
+                            .map(found -> BlockedGoods.of(
                                     found.why(),
                                     NamedGoods.items(some.batch(), run.first(), run.last()),
                                     found.other()))
-                            .ifPresent(hindrance -> add(all, hindrance));
+                            .ifPresent(blocked -> add(all, blocked));
                 }
             }
         }
         return all;
     }
 
-    private static void add(List<Hindrance> all, Hindrance next) {
+    private static void add(List<BlockedGoods> all, BlockedGoods next) {
         int end = all.size() - 1;
         if (end >= 0 && all.get(end).goesOnWith(next)) {
             all.set(end, all.get(end).and(next));
@@ -72,18 +72,18 @@ public final class MovementRules {
     }
 
     /** The obstacle for an act with a whole unit. */
-    public Optional<Hindrance> unit(String act, String id, String from) {
+    public Optional<BlockedGoods> unit(String act, String id, String from) {
         return goods.unit(id)
                 .filter(UnitState::sure)
                 .flatMap(unit -> switch (act) {
                     case "receive" ->
-                        unit.isTopmost() ? awaited(unit.custody()) : Found.of(Obstacle.PACKED, unit.inside());
-                    case "unpack" -> unit.inside().equals(from) ? NOTHING : Found.of(Obstacle.NOT_INSIDE, from);
+                        unit.isTopmost() ? awaited(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
+                    case "unpack" -> unit.inside().equals(from) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, from);
                     // recording the shipment first takes the brand's case off its pallet
-                    case "ship" -> unit.isTopmost() || own ? around(id) : Found.of(Obstacle.PACKED, unit.inside());
-                    default -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(Obstacle.PACKED, unit.inside());
+                    case "ship" -> unit.isTopmost() || own ? around(id) : Found.of(BlockReason.PACKED, unit.inside());
+                    default -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
                 })
-                .map(found -> Hindrance.of(found.why(), NamedGoods.unit(id), found.other()));
+                .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
     }
 
     private Optional<Found> around(String id) {
@@ -91,11 +91,11 @@ public final class MovementRules {
     }
 
     /** The obstacle for packing into a unit or taking goods out of it; a new unit has none. */
-    public Optional<Hindrance> around(String act, String id) {
+    public Optional<BlockedGoods> around(String act, String id) {
         Optional<UnitState> holder = act.equals("unpack") ? goods.topmost(id) : goods.unit(id);
         return holder.filter(UnitState::sure)
-                .flatMap(unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(Obstacle.PACKED, unit.inside()))
-                .map(found -> Hindrance.of(found.why(), NamedGoods.unit(id), found.other()));
+                .flatMap(unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside()))
+                .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
     }
 
     private Optional<Found> found(String act, ItemState state, String unit) {
@@ -107,7 +107,7 @@ public final class MovementRules {
             case "receive" -> received(state);
             case "return" -> returned(state);
             case "pack" -> held(state).or(() -> loose(state));
-            case "unpack" -> state.unit().equals(unit) ? NOTHING : Found.of(Obstacle.NOT_INSIDE, unit);
+            case "unpack" -> state.unit().equals(unit) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, unit);
             default -> held(state);
         };
     }
@@ -123,7 +123,7 @@ public final class MovementRules {
         if (!isTold(state) || state.status().equals(ItemState.ISSUED)) {
             return NOTHING;
         }
-        return state.status().equals(ItemState.RELEASED) ? Found.of(Obstacle.RELEASED) : over(state);
+        return state.status().equals(ItemState.RELEASED) ? Found.of(BlockReason.RELEASED) : over(state);
     }
 
     private Optional<Found> returned(ItemState state) {
@@ -131,7 +131,7 @@ public final class MovementRules {
             return NOTHING;
         }
         return state.status().equals(ItemState.RELEASED) || state.status().equals(ItemState.ISSUED)
-                ? Found.of(Obstacle.NOT_SOLD)
+                ? Found.of(BlockReason.NOT_SOLD)
                 : over(state);
     }
 
@@ -139,7 +139,7 @@ public final class MovementRules {
         if (own && state.status().isEmpty()) {
             return NOTHING;
         } else if (state.status().isEmpty()) {
-            return Found.of(Obstacle.NOT_SENT);
+            return Found.of(BlockReason.NOT_SENT);
         } else if (!state.status().equals(ItemState.RELEASED)) {
             return over(state);
         }
@@ -147,7 +147,7 @@ public final class MovementRules {
         if (custody.isPresent()
                 && custody.get().addressee().equals(author)
                 && !state.unit().isEmpty()) {
-            return Found.of(Obstacle.COMES_PACKED, goods.outermost(state.unit()));
+            return Found.of(BlockReason.COMES_PACKED, goods.outermost(state.unit()));
         }
         return custody.flatMap(this::awaited);
     }
@@ -158,8 +158,8 @@ public final class MovementRules {
         }
         return Found.of(
                 custody.custodian().equals(author) && custody.addressee().isEmpty()
-                        ? Obstacle.HELD
-                        : Obstacle.NOT_SENT);
+                        ? BlockReason.HELD
+                        : BlockReason.NOT_SENT);
     }
 
     /**
@@ -168,31 +168,31 @@ public final class MovementRules {
      */
     private Optional<Found> held(ItemState state) {
         if (state.status().isEmpty()) {
-            return own ? NOTHING : Found.of(Obstacle.NOT_HELD);
+            return own ? NOTHING : Found.of(BlockReason.NOT_HELD);
         }
         return state.status().equals(ItemState.RELEASED) ? goods.custody(state).flatMap(this::inHand) : over(state);
     }
 
     private Optional<Found> inHand(ItemState.Custody custody) {
         if (custody.addressee().equals(author)) {
-            return Found.of(Obstacle.TO_RECEIVE);
+            return Found.of(BlockReason.TO_RECEIVE);
         } else if (!custody.custodian().equals(author)) {
-            return Found.of(Obstacle.NOT_HELD);
+            return Found.of(BlockReason.NOT_HELD);
         }
-        return custody.addressee().isEmpty() ? NOTHING : Found.of(Obstacle.UNDER_WAY, custody.addressee());
+        return custody.addressee().isEmpty() ? NOTHING : Found.of(BlockReason.UNDER_WAY, custody.addressee());
     }
 
     private static Optional<Found> loose(ItemState state) {
-        return state.unit().isEmpty() ? NOTHING : Found.of(Obstacle.PACKED, state.unit());
+        return state.unit().isEmpty() ? NOTHING : Found.of(BlockReason.PACKED, state.unit());
     }
 
     private static Optional<Found> over(ItemState state) {
         return switch (state.status()) {
-            case ItemState.ISSUED -> Found.of(Obstacle.NOT_RELEASED);
-            case ItemState.SOLD -> Found.of(Obstacle.SOLD);
-            case ItemState.CANCELLED -> Found.of(Obstacle.CANCELLED);
-            case ItemState.DESTROYED -> Found.of(Obstacle.DESTROYED);
-            case ItemState.CONSUMED -> Found.of(Obstacle.BUILT_IN);
+            case ItemState.ISSUED -> Found.of(BlockReason.NOT_RELEASED);
+            case ItemState.SOLD -> Found.of(BlockReason.SOLD);
+            case ItemState.CANCELLED -> Found.of(BlockReason.CANCELLED);
+            case ItemState.DESTROYED -> Found.of(BlockReason.DESTROYED);
+            case ItemState.CONSUMED -> Found.of(BlockReason.BUILT_IN);
             default -> NOTHING;
         };
     }

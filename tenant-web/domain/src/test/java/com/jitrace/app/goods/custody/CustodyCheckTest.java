@@ -2,8 +2,8 @@ package com.jitrace.app.goods.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.outcome.Hindrance;
-import com.jitrace.app.goods.outcome.Obstacle;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class MovementRulesTest {
+class CustodyCheckTest {
     private static final String REF = "T2B75";
     private static final String BRAND = "b".repeat(32);
     private static final String SHOP = "5".repeat(32);
@@ -93,7 +93,7 @@ class MovementRulesTest {
         know(0, 9, heldBy(BRAND).withUnit(CASE));
         assertThat(brand("sell", 0, 0)).containsExactly("T2B75/0 UNDER_WAY " + SHOP);
         assertThat(shop("receive", 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
-        assertThat(shop().unit("receive", CASE, "")).map(Hindrance::why).contains(Obstacle.PACKED);
+        assertThat(shop().unit("receive", CASE, "")).map(BlockedGoods::why).contains(BlockReason.PACKED);
         assertThat(shop().unit("receive", PALLET, "")).isEmpty();
         on(SHOP, new Receive(Goods.unit(PALLET), HERE));
         assertThat(shop("sell", 0, 0)).isEmpty();
@@ -106,7 +106,7 @@ class MovementRulesTest {
         on(BRAND, new Pack(CASE, Packing.Contents.of((Goods.Loose) items(0, 9)), HERE));
         assertThat(brand().unit("pack", CASE, "")).isEmpty();
         on(BRAND, new Pack(PALLET, Packing.Contents.of(CASE), HERE));
-        assertThat(brand().unit("pack", CASE, "")).map(Hindrance::other).contains(PALLET);
+        assertThat(brand().unit("pack", CASE, "")).map(BlockedGoods::other).contains(PALLET);
         assertThat(brand().unit("ship", CASE, ""))
                 .as("a brand's case comes off its pallet first")
                 .isEmpty();
@@ -118,12 +118,12 @@ class MovementRulesTest {
         assertThat(brand().unit("pack", CASE, "")).isEmpty();
     }
 
-    private MovementRules brand() {
-        return new MovementRules(goods, BRAND, true);
+    private CustodyCheck brand() {
+        return new CustodyCheck(goods, BRAND, true);
     }
 
-    private MovementRules shop() {
-        return new MovementRules(goods, SHOP, false);
+    private CustodyCheck shop() {
+        return new CustodyCheck(goods, SHOP, false);
     }
 
     private List<String> brand(String act, int first, int last) {
@@ -134,7 +134,7 @@ class MovementRulesTest {
         return told(shop(), act, first, last);
     }
 
-    private static List<String> told(MovementRules rules, String act, int first, int last) {
+    private static List<String> told(CustodyCheck rules, String act, int first, int last) {
         List<BatchItems> items = List.of(new BatchItems(REF, Ranges.of(first, last)));
         return rules.items(act, items, act.equals("unpack") ? PALLET : "").stream()
                 .map(one -> (one.goods() + " " + one.why() + " " + one.other()).trim())

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.outcome;
 import java.util.Locale;
 
 /** Why the validators would refuse a step with some goods; the REST API uses the names, written "capture.not-released". */
-public enum Obstacle {
+public enum BlockReason {
     NOT_RELEASED,
     RELEASED,
     SOLD,
@@ -45,7 +45,7 @@ public enum Obstacle {
         return "capture." + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether {@link Hindrance#other} is a unit. */
+    /** Whether {@link BlockedGoods#other} is a unit. */
     public boolean namesUnit() {
         return this == PACKED || this == COMES_PACKED || this == NOT_INSIDE;
     }

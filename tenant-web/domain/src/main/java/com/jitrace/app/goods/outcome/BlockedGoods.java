@@ -1,0 +1,35 @@
+package com.jitrace.app.goods.outcome;
+
+/**
+ * An obstacle for a step with some goods.
+ *
+ * @param other a party's id, a unit or the reason of a recall, for the message; or ""
+ * @param remedy what to do with recalled goods, or ""
+ */
+public record BlockedGoods(BlockReason why, NamedGoods goods, String other, String remedy) {
+    public static BlockedGoods of(BlockReason why, NamedGoods goods, String other) {
+        return new BlockedGoods(why, goods, other, "");
+    }
+
+    public BlockedGoods about(String named) {
+        return new BlockedGoods(why, goods, named, remedy);
+    }
+
+    /** Whether the next one is the same obstacle for the neighbouring items. */
+    public boolean goesOnWith(BlockedGoods next) {
+        return why == next.why
+                && other.equals(next.other)
+                && remedy.equals(next.remedy)
+                && goods.isItems()
+                && goods.ref().equals(next.goods.ref())
+                && goods.last() + 1 == next.goods.first();
+    }
+
+    public BlockedGoods and(BlockedGoods next) {
+        return new BlockedGoods(why, NamedGoods.items(goods.ref(), goods.first(), next.goods.last()), other, remedy);
+    }
+
+    public Refusal refusal() {
+        return new Refusal(goods.toString(), why.code(), java.util.Optional.of(this));
+    }
+}
