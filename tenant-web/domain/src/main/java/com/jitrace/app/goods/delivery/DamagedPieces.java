@@ -10,11 +10,11 @@ import java.util.List;
 import org.hibernate.Session;
 
 /** Pieces that were reported as damaged. They cannot be sold until their report is closed with the decision that they are good. */
-public final class DamagedPieces {
+final class DamagedPieces {
     private DamagedPieces() {}
 
     /** The damaged pieces among these, as obstacles for a sale; call it in a transaction of the seller. */
-    public static List<BlockedGoods> among(Session session, List<BrandShare> shares) {
+    static List<BlockedGoods> among(Session session, List<BrandShare> shares) {
         Pieces wanted = shares.stream()
                 .flatMap(share -> share.items().stream())
                 .map(items -> Pieces.of(items.ranges().ranges().stream()

@@ -1,9 +1,12 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.CheckingGoods;
+import com.jitrace.app.goods.movement.CustodyRule;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,18 +39,17 @@ class CheckingRows {
     /** Most rows whose items are joined in one entry; their items may all be apart. */
     static final int ROWS_PER_ENTRY = 4_000;
 
-    /** The brand, product and place for which a row needs an authorisation. */
-    private record Need(OrganisationId brand, String product, Optional<PlaceInput> where) {}
-
     private final Organisations organisations;
     private final SelectionResolver resolver;
-    private final CheckingGoods checking;
+    private final MovementRules rules;
+    private final CustodyRule custody;
 
     @Inject
-    CheckingRows(Organisations organisations, SelectionResolver resolver, CheckingGoods checking) {
+    CheckingRows(Organisations organisations, SelectionResolver resolver, MovementRules rules, CustodyRule custody) {
         this.organisations = organisations;
         this.resolver = resolver;
-        this.checking = checking;
+        this.rules = rules;
+        this.custody = custody;
     }
 
     /** The result without the rows that would be refused, and with the reasons as faults. */
@@ -64,15 +67,10 @@ class CheckingRows {
                 units.put(row.named().unit(), row);
             }
         }
-        if (checking.isForGate(who.organisation(), act, shares(who, items))) {
-            return read; // the commit reports it
-        }
-        unauthorised(who, act, items, refusals);
-        hindered(
-                who,
-                act,
-                items.stream().filter(row -> !refusals.containsKey(row.row())).toList(),
-                refusals);
+items.stream().collect(Collectors.groupingBy(row -> row.where().map(PlaceInput::region))).forEach((region, rows) -> refuseItems(who, act, region.map(code -> new PlaceInput(code, "")), rows, refusals));
+if (refusals.values().stream().anyMatch(refusal -> refusal.code().equals(GatedParts.ONLY_AT_GATE))) {
+return read; // the commit refuses the file as a whole
+}
         Map<String, BrandShare> known = resolver.units(who.organisation(), units.keySet(), refusal -> {
             if (!made.contains(refusal.subject())) {
                 put(refusals, units.get(refusal.subject()), refusal);
@@ -83,7 +81,7 @@ class CheckingRows {
             soldTwice(who, items, known).forEach(refusal -> put(refusals, units.get(refusal.subject()), refusal));
         }
         known.forEach((name, share) ->
-                checking.refusals(who, CheckingGoods.Step.of(act, whereOf(units, name), List.of(share))).stream()
+                rules.refusals(who.organisation(), Movement.of(act, whereOf(units, name), List.of(share))).stream()
                         .findFirst()
                         .ifPresent(refusal -> put(refusals, units.get(name), refusal)));
         Map<Integer, RowFault> faults = new TreeMap<>();
@@ -118,7 +116,7 @@ class CheckingRows {
     /** The labels of the units out of which these rows ship or sell only some items. */
     List<String> opened(SignedIn who, String act, List<ImportCheck.Good> rows) {
         return act.equals("ship") || act.equals("sell")
-                ? checking.partlySelected(who.organisation(), shares(who, rows)).stream()
+                ? custody.partlySelected(who.organisation(), shares(who, rows)).stream()
                         .map(one -> one.goods().unit())
                         .distinct()
                         .toList()
@@ -139,7 +137,7 @@ class CheckingRows {
                     unit.isEmpty() && Sscc.read(named).isEmpty()
                             ? Optional.of(new Refusal(named, "capture.unknown-unit"))
                             : unit.flatMap(id -> contents(who, into.get(0), units)
-                                    .flatMap(share -> checking.intoUnit(who.organisation(), share, id)));
+                                    .flatMap(share -> custody.intoUnit(who.organisation(), share, id)));
             refusal.ifPresent(wrong -> into.forEach(row -> put(refusals, row, wrong)));
         });
     }
@@ -162,39 +160,55 @@ class CheckingRows {
         }
     }
 
-    private void unauthorised(
-            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Refusal> refusals) {
-        Map<Need, Optional<Refusal>> judged = new HashMap<>();
-        for (ImportCheck.Good row : rows) {
-            IssuedItem item = row.named().item().orElseThrow();
-            Need need = new Need(item.brand(), item.productId(), row.where());
-            judged.computeIfAbsent(need, n -> refusal(who, act, n, item))
-                    .ifPresent(refusal -> refusals.put(row.row(), refusal));
-        }
-    }
+/** Asks the rules again without the refused rows, because a later stage is asked only when the earlier ones pass. */
+private void refuseItems(SignedIn who, String act, Optional<PlaceInput> where, List<ImportCheck.Good> rows, Map<Integer, Refusal> refusals) {
+Function<List<ImportCheck.Good>, List<Refusal>> ask = some -> rules.refusals(who.organisation(), Movement.ofEachItem(act, where, shares(who, some)));
+List<ImportCheck.Good> open = rows;
+while (!open.isEmpty()) {
+List<Refusal> found = ask.apply(open);
+if (found.isEmpty()) {
+return;
+}
+Map<Integer, Refusal> refused = ofItems(open, found);
+if (refused.isEmpty()) {
+refused = ofProducts(open, ask);
+}
+if (refused.isEmpty()) {
+open.forEach(row -> refusals.put(row.row(), found.getFirst()));
+}
+refusals.putAll(refused);
+open = open.stream().filter(row -> !refusals.containsKey(row.row())).toList();
+}
+}
 
-    private Optional<Refusal> refusal(SignedIn who, String act, Need need, IssuedItem item) {
-        return share(who, item.brand(), List.of(item))
-                .map(share -> checking.refusal(who.organisation(), act, need.where(), share))
-                .orElse(Optional.of(new Refusal("", "capture.not-a-partner")));
-    }
+/** The rows whose items the refusals name. */
+private static Map<Integer, Refusal> ofItems(List<ImportCheck.Good> rows, List<Refusal> found) {
+Map<String, Integer> byItem = new HashMap<>();
+for (ImportCheck.Good row : rows) {
+IssuedItem item = row.named().item().orElseThrow();
+byItem.put(item.ref() + "/" + item.index(), row.row());
+}
+Map<Integer, Refusal> refused = new HashMap<>();
+for (Refusal refusal : found) {
+refusal.blocked().map(BlockedGoods::goods).ifPresent(goods -> {
+for (int index = goods.first(); index <= goods.last(); index++) {
+Integer row = byItem.get(goods.ref() + "/" + index);
+if (row != null) {
+refused.putIfAbsent(row, refusal);
+}
+}
+});
+}
+return refused;
+}
 
-    private void hindered(
-            SignedIn who, String act, List<ImportCheck.Good> rows, Map<Integer, Refusal> refusals) {
-        Map<String, Integer> byItem = new HashMap<>();
-        for (ImportCheck.Good row : rows) {
-            IssuedItem item = row.named().item().orElseThrow();
-            byItem.put(item.ref() + "/" + item.index(), row.row());
-        }
-        for (BlockedGoods one : checking.piecewise(who.organisation(), act, shares(who, rows))) {
-            for (int index = one.goods().first(); index <= one.goods().last(); index++) {
-                Integer row = byItem.get(one.goods().ref() + "/" + index);
-                if (row != null) {
-                    refusals.putIfAbsent(row, one.refusal());
-                }
-            }
-        }
-    }
+/** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
+private static Map<Integer, Refusal> ofProducts(List<ImportCheck.Good> rows, Function<List<ImportCheck.Good>, List<Refusal>> ask) {
+Map<Integer, Refusal> refused = new HashMap<>();
+rows.stream().collect(Collectors.groupingBy(row -> row.named().item().orElseThrow().productId())).values()
+.forEach(some -> ask.apply(some).stream().filter(refusal -> refusal.blocked().isEmpty()).findFirst().ifPresent(refusal -> some.forEach(row -> refused.put(row.row(), refusal))));
+return refused;
+}
 
     /** The items of the rows by brand, in portions of a size that one entry can name. */
     private List<BrandShare> shares(SignedIn who, List<ImportCheck.Good> rows) {

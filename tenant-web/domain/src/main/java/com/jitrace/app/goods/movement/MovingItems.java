@@ -63,10 +63,10 @@ public class MovingItems {
     private Partners partners;
 
     @Inject
-    private CheckingGoods checking;
+    private CustodyRule custody;
 
     @Inject
-    private UnfinishedCheck unfinished;
+    private MovementRules rules;
 
     @Inject
     private ExpectedGoodsReader reader;
@@ -155,19 +155,12 @@ public class MovingItems {
         ResolvedSelection resolved = resolver.inPortions(who.organisation(), selection);
         List<Refusal> refusals = refusals(who, SHIP, where, resolved);
         if (refusals.isEmpty() && opened == PartialCase.ASK) {
-            refusals = checking.partlySelected(who.organisation(), resolved.shares()).stream()
+            refusals = custody.partlySelected(who.organisation(), resolved.shares()).stream()
                     .map(BlockedGoods::refusal)
                     .toList();
         }
         if (refusals.isEmpty() && opened == PartialCase.WHOLE) {
-            refusals = databases
-                    .of(
-                            who.organisation(),
-                            session -> unfinished.of(
-                                    session, CheckingGoods.Step.of(SHIP, where, whole(session, resolved.shares()))))
-                    .stream()
-                    .map(BlockedGoods::refusal)
-                    .toList();
+refusals = rules.firstRefusals(who.organisation(), Movement.of(SHIP, where, databases.of(who.organisation(), session -> whole(session, resolved.shares()))));
         }
         if (!refusals.isEmpty()) {
             return new Recorded.NotRecorded(refusals);
@@ -250,7 +243,7 @@ public class MovingItems {
                 && resolved.shares().stream().anyMatch(share -> share.goods() instanceof Goods.OfUnit)) {
             return List.of(new Refusal("", "capture.no-unit"));
         }
-        return checking.refusals(who, CheckingGoods.Step.of(act, where, resolved.shares()));
+        return rules.firstRefusals(who.organisation(), Movement.of(act, where, resolved.shares()));
     }
 
     private static Recorded refused(String subject, String code) {

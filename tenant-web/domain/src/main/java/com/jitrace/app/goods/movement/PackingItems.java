@@ -71,7 +71,7 @@ public class PackingItems {
     private RandomGenerator chance;
 
     @Inject
-    private CheckingGoods checking;
+    private MovementRules rules;
 
     @Inject
     private ExpectedGoodsReader reader;
@@ -139,11 +139,11 @@ public class PackingItems {
             String named = target.unit().get();
             return not(named, Sscc.isMeant(named) && Sscc.read(named).isEmpty() ? code(named) : "capture.unknown-unit");
         }
-        CheckingGoods.Step step = new CheckingGoods.Step(target.act(), where, resolved.shares(), known.orElse(""));
+        Movement step = new Movement(target.act(), where, resolved.shares(), known.orElse(""), false);
         List<BrandShare> unreleased = target.release() ? unreleased(who, step) : List.of();
         List<Refusal> refusals = unreleased.isEmpty()
-                ? checking.refusals(who, step)
-                : checking.refusals(who, CheckingGoods.Step.of(RELEASE, where, unreleased));
+                ? rules.firstRefusals(who.organisation(), step)
+                : refusalsWithRelease(who.organisation(), step, unreleased);
         if (refusals.isEmpty() && known.isEmpty() && label.isPresent() && isInUse(who, label.get())) {
             return not(label.get().value(), "capture.sscc-in-use");
         }
@@ -162,7 +162,12 @@ public class PackingItems {
                 : new NotPacked(refusals);
     }
 
-    private boolean isInUse(SignedIn who, Sscc label) {
+    private List<Refusal> refusalsWithRelease(OrganisationId self, Movement packing, List<BrandShare> unreleased) {
+List<Refusal> refusals = rules.firstRefusals(self, Movement.of(RELEASE, packing.where(), unreleased));
+return refusals.isEmpty() ? rules.refusals(self, packing, refusal -> refusal.code().equals(BlockReason.NOT_RELEASED.code())) : refusals;
+}
+
+private boolean isInUse(SignedIn who, Sscc label) {
         return databases.of(who.organisation(), session -> labels.isRecent(session, label))
                 && resolver
                         .resolve(who.organisation(), new Selection.OfUnit(label.value()))
@@ -175,8 +180,8 @@ public class PackingItems {
     }
 
     /** The items that are not released yet, if that is the only obstacle. */
-    private List<BrandShare> unreleased(SignedIn who, CheckingGoods.Step step) {
-        List<BlockedGoods> found = checking.blockedGoods(who.organisation(), step);
+    private List<BrandShare> unreleased(SignedIn who, Movement step) {
+        List<BlockedGoods> found = rules.refusals(who.organisation(), step).stream().flatMap(refusal -> refusal.blocked().stream()).toList();
         if (found.isEmpty() || found.stream().anyMatch(one -> one.why() != BlockReason.NOT_RELEASED)) {
             return List.of();
         }
@@ -192,7 +197,7 @@ public class PackingItems {
         return List.of(step.shares().get(0).of(new Goods.Loose(items), count));
     }
 
-    private Packed write(Session session, SignedIn who, CheckingGoods.Step step, Optional<Sscc> label) {
+    private Packed write(Session session, SignedIn who, Movement step, Optional<Sscc> label) {
         List<BrandShare> parts = step.shares().stream()
                 .flatMap(share -> reader
                         .read(session, share.items())

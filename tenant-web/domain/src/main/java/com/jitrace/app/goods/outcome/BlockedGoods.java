@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.outcome;
 
+import java.util.List;
+
 /**
  * An obstacle for a step with some goods.
  *
@@ -29,7 +31,11 @@ public record BlockedGoods(BlockReason why, NamedGoods goods, String other, Stri
         return new BlockedGoods(why, NamedGoods.items(goods.ref(), goods.first(), next.goods.last()), other, remedy);
     }
 
-    public Refusal refusal() {
+    public static List<Refusal> refusals(List<BlockedGoods> all) {
+ return all.stream().map(BlockedGoods::refusal).toList();
+}
+
+public Refusal refusal() {
         return new Refusal(goods.toString(), why.code(), java.util.Optional.of(this));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.movement.CheckingGoods;
-import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
@@ -40,7 +40,7 @@ public class FillingCases {
 
     private final Databases databases;
     private final SelectionResolver resolver;
-    private final CheckingGoods checking;
+    private final MovementRules rules;
     private final Recording recording;
     private final NumberingUnits numbers;
 
@@ -57,12 +57,12 @@ public class FillingCases {
     FillingCases(
             Databases databases,
             SelectionResolver resolver,
-            CheckingGoods checking,
+            MovementRules rules,
             Recording recording,
             NumberingUnits numbers) {
         this.databases = databases;
         this.resolver = resolver;
-        this.checking = checking;
+        this.rules = rules;
         this.recording = recording;
         this.numbers = numbers;
     }
@@ -74,9 +74,7 @@ public class FillingCases {
     public PackingIntoCases.Outcome fill(SignedIn who, PackingIntoCases.Line line, Optional<PlaceInput> where) {
         ResolvedSelection items = resolver.resolve(who.organisation(), line.items());
         List<Refusal> refusals = items.refusals().isEmpty()
-                ? checking.piecewise(who.organisation(), PACK, items.shares()).stream()
-                        .map(BlockedGoods::refusal)
-                        .toList()
+                ? rules.refusals(who.organisation(), Movement.ofEachItem(PACK, where, items.shares()))
                 : items.refusals();
         if (!refusals.isEmpty()) {
             return new PackingIntoCases.Stopped(refusals);

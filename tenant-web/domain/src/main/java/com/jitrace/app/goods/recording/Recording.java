@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** Writes events into the outbox, under the authorisation that fits best. {@code CheckingGoods} has checked them before; the validators decide. */
+/** Writes events into the outbox, under the authorisation that fits best. The rules for movements have checked them before; the validators decide. */
 @ApplicationScoped
 public class Recording {
     private static final String RECEIVE = "receive";

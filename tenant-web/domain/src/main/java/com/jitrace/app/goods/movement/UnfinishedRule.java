@@ -2,7 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
 import com.jitrace.chain.entry.Goods;
@@ -17,20 +19,32 @@ import org.hibernate.Session;
 
 /** Keeps a brand's unfinished items from being shipped or sold, loose or packed. */
 @ApplicationScoped
-class UnfinishedCheck {
+class UnfinishedRule implements MovementRule {
+    private final FreshReads reads;
     private final UnfinishedGoods unfinished;
 
     @Inject
-    UnfinishedCheck(UnfinishedGoods unfinished) {
+    UnfinishedRule(FreshReads reads, UnfinishedGoods unfinished) {
+        this.reads = reads;
         this.unfinished = unfinished;
     }
 
-    List<BlockedGoods> of(Session session, CheckingGoods.Step step) {
-        if (!Set.of("ship", "sell").contains(step.act())) {
+@Override
+public Stage stage() {
+return Stage.CUSTODY;
+}
+
+@Override
+public List<Refusal> refusals(OrganisationId self, Movement movement) {
+if (!Set.of("ship", "sell").contains(movement.act()) || movement.shares().stream().noneMatch(BrandShare::own)) {
             return List.of();
         }
-        Map<String, BitSet> named = new TreeMap<>();
-        for (BrandShare share : step.shares().stream().filter(BrandShare::own).toList()) {
+        return BlockedGoods.refusals(reads.confirmed(self, session -> among(session, movement)));
+}
+
+private List<BlockedGoods> among(Session session, Movement movement) {
+Map<String, BitSet> named = new TreeMap<>();
+        for (BrandShare share : movement.shares().stream().filter(BrandShare::own).toList()) {
             share.items()
                     .forEach(some -> some.ranges()
                             .ranges()
@@ -47,7 +61,7 @@ class UnfinishedCheck {
                 .flatMap(batch -> unfinished
                         .among(
                                 session,
-                                step.act(),
+                                movement.act(),
                                 batch.getKey(),
                                 new Run.Span(
                                         batch.getValue().nextSetBit(0),

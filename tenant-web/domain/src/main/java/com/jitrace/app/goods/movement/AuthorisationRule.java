@@ -1,0 +1,31 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** A partner needs an authorisation that covers act, products and region. */
+@ApplicationScoped
+class AuthorisationRule implements MovementRule {
+    private final FreshReads reads;
+    private final Recording recording;
+
+    @Inject
+    AuthorisationRule(FreshReads reads, Recording recording) {
+        this.reads = reads;
+        this.recording = recording;
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.AUTHORISATION;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+return reads.confirmed(self, session -> movement.shares().stream().flatMap(share -> recording.refusal(session, movement.act(), movement.where(), share).stream()).toList());
+    }
+}

@@ -1,0 +1,33 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.Projector;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** Looks for refusals in an organisation's read model, which may lag behind the chain. */
+@ApplicationScoped
+class FreshReads {
+    private final Databases databases;
+    private final Projector projector;
+
+    @Inject
+    FreshReads(Databases databases, Projector projector) {
+        this.databases = databases;
+        this.projector = projector;
+    }
+
+    /** After a hit the model is brought up to date and read again. */
+    <T> List<T> confirmed(OrganisationId self, Function<Session, List<T>> look) {
+        List<T> found = databases.of(self, look);
+        if (found.isEmpty()) {
+            return found;
+        }
+        projector.follow(self);
+        return databases.of(self, look);
+    }
+}

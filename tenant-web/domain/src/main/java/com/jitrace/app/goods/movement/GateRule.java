@@ -1,0 +1,34 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.GatedParts;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Parts that have a receiving gate may be received only there. */
+@ApplicationScoped
+class GateRule implements MovementRule {
+    private final Databases databases;
+    private final Recording recording;
+
+    @Inject
+    GateRule(Databases databases, Recording recording) {
+        this.databases = databases;
+        this.recording = recording;
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.ROUTE;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+boolean gated = movement.act().equals("receive") && databases.of(self, session -> recording.isForGate(session, movement.act(), movement.shares()));
+return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
+    }
+}

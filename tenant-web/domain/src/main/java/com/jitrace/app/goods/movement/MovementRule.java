@@ -1,0 +1,26 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.List;
+
+/** A reason to refuse movements. Each bean of this type is asked before a page, a program or a file records one. */
+public interface MovementRule {
+    /** The rules of a stage are asked only when no earlier stage has refused. */
+    enum Stage {
+        /** Whether the goods may take this way at all. */
+        ROUTE,
+        AUTHORISATION,
+        /** Whether the organisation has the goods, in a state that allows the act. */
+        CUSTODY,
+        /** Everything else. These rules may tell about the goods, because the organisation has them. */
+        CONDITION
+    }
+
+    default Stage stage() {
+        return Stage.CONDITION;
+    }
+
+    /** Why the organisation cannot record the movement; empty if it can. Called outside any transaction, also for dry runs, so it changes nothing. */
+    List<Refusal> refusals(OrganisationId self, Movement movement);
+}

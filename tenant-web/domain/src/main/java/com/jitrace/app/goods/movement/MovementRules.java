@@ -1,0 +1,51 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The one list of the rules for movements. */
+@ApplicationScoped
+public class MovementRules {
+    private static final int REFUSALS_MAX = 100;
+
+private final List<MovementRule> rules;
+
+    @Inject
+    MovementRules(@Any Instance<MovementRule> found) {
+        // by name, so that the order of refusals does not depend on the container
+        this.rules = found.stream().sorted(Comparator.comparing(rule -> rule.getClass().getSimpleName())).toList();
+    }
+
+    /** The refusals of the first stage that has any; empty when the movement can be recorded. */
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        return refusals(self, movement, refusal -> false);
+    }
+
+    /** The same, but no more than one answer shows. */
+public List<Refusal> firstRefusals(OrganisationId self, Movement movement) {
+return refusals(self, movement).stream().limit(REFUSALS_MAX).toList();
+}
+
+/** @param mended refusals that an earlier step of the same decision removes */
+    List<Refusal> refusals(OrganisationId self, Movement movement, Predicate<Refusal> mended) {
+        for (MovementRule.Stage stage : MovementRule.Stage.values()) {
+            List<Refusal> refusals = rules.stream()
+                    .filter(rule -> rule.stage() == stage)
+                    .flatMap(rule -> rule.refusals(self, movement).stream())
+                    .filter(mended.negate())
+                    .distinct()
+                    .toList();
+            if (!refusals.isEmpty()) {
+                return refusals;
+            }
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,25 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** An item that its buyer has registered cannot be taken back. */
+@ApplicationScoped
+class OwnerRule implements MovementRule {
+    private final Databases databases;
+
+    @Inject
+    OwnerRule(Databases databases) {
+        this.databases = databases;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+return movement.act().equals("return") ? BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares()))) : List.of();
+    }
+}
