@@ -3,8 +3,9 @@ package com.jitrace.app.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.movement.MovingItems;
-import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.movement.PackGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -60,9 +61,9 @@ class BetweenOrganisationsIT {
     @Test
     void aCopiedNumberDoesNotHideAUnitOfTheAddressee() {
         String sscc = "106141411234567897";
-        PackingItems packing = APPLICATION.the(PackingItems.class);
-        PackingItems.Waiting own = (PackingItems.Waiting) WINE.asBrand(
-                () -> packing.pack(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty()));
+        RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
+        Recorded.Waiting own = (Recorded.Waiting) WINE.asBrand(
+                () -> movements.record(new PackGoods(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty())));
         WINE.ship(WINE.items(12, 12));
         WINE.receive(WINE.items(12, 12));
         long now = APPLICATION.clock().millis();
@@ -74,24 +75,24 @@ class BetweenOrganisationsIT {
                                 Set.of(Act.PACK), Set.of(WINE.product()), Set.of("*"), now, now + 3_600_000)));
         APPLICATION.settle();
         APPLICATION.clock().move(Duration.ofMinutes(1));
-        WINE.asShop(() -> packing.pack(
-                WINE.items(12, 12), Optional.empty(), Optional.of(sscc), Optional.of(TestChannel.HAMBURG)));
+        WINE.asShop(() -> movements.record(new PackGoods(
+                WINE.items(12, 12), Optional.empty(), Optional.of(sscc), Optional.of(TestChannel.HAMBURG))));
         APPLICATION.settle();
         TestChannel.certified(WINE.asShop(() -> APPLICATION
-                .the(MovingItems.class)
-                .ship(new Selection.OfUnit(sscc), WINE.brand().party(WINE.brand()), Optional.of(TestChannel.HAMBURG))));
+                .the(RecordingMovements.class)
+                .record(new ShipGoods(new Selection.OfUnit(sscc), WINE.brand().party(WINE.brand()), Optional.of(TestChannel.HAMBURG)))));
 
         Optional<String> found = APPLICATION
                 .the(Databases.class)
                 .of(
                         WINE.brand().id(),
                         session -> APPLICATION.the(UnitLabels.class).unit(session, sscc));
-        assertThat(found).contains(own.unit());
+        assertThat(found).contains(own.unit().orElseThrow().id());
     }
 
     private static Recorded ship(String to) {
         return WINE.asShop(
-                () -> APPLICATION.the(MovingItems.class).ship(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG)));
+                () -> APPLICATION.the(RecordingMovements.class).record(new ShipGoods(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));
     }
 
     @Test

@@ -11,7 +11,9 @@ import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Accounts;
@@ -119,8 +121,8 @@ class LeavingIT {
         TestChannel.certified(brand.as(
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
-                        .the(MovingItems.class)
-                        .releaseLot(new Selection.Range(ref, 0, 0), "L-1", Optional.empty())));
+                        .the(RecordingMovements.class)
+                        .record(new ReleaseGoods(new Selection.Range(ref, 0, 0), "L-1", Optional.empty()))));
         String login = accounts.login(brand.person(Role.BRAND_USER).accountId());
         String key = accounts.issueApiKey(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");
@@ -153,8 +155,8 @@ class LeavingIT {
         TestChannel wine = TestChannel.of("Left Behind");
         TestOrganisation gone = TestChannel.authorised("Gone Fishing");
         Function<Integer, Recorded> ship = item -> wine.asBrand(() -> APPLICATION
-                .the(MovingItems.class)
-                .ship(wine.items(item, item), gone.party(wine.brand()), Optional.empty()));
+                .the(RecordingMovements.class)
+                .record(new ShipGoods(wine.items(item, item), gone.party(wine.brand()), Optional.empty())));
         TestChannel.certified(ship.apply(0));
         assertThat(gone.as(Role.DISTRIBUTOR, exporting::ask)).isEqualTo(ExportingEverything.Asking.STARTED);
         Map<String, String> files = files(gone, Role.DISTRIBUTOR);

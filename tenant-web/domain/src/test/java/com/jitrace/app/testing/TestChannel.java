@@ -3,7 +3,11 @@ package com.jitrace.app.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -22,7 +26,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     public static final String LOT = "L-224";
 
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final MovingItems MOVING = APPLICATION.the(MovingItems.class);
+    private static final RecordingMovements MOVEMENTS = APPLICATION.the(RecordingMovements.class);
     private static final TestOrganisation BRAND =
             TestOrganisation.brand(APPLICATION, "Estate").shared();
     private static final TestOrganisation SHOP = authorised("Merchant").shared();
@@ -51,7 +55,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     public static TestChannel of(String productName) {
         String product = BRAND.product(productName);
         TestChannel channel = new TestChannel(BRAND, SHOP, product, BRAND.codes(product, 100));
-        certified(channel.asBrand(() -> MOVING.releaseLot(channel.items(0, 59), LOT, Optional.of(LYON))));
+        certified(channel.asBrand(() -> MOVEMENTS.record(new ReleaseGoods(channel.items(0, 59), LOT, Optional.of(LYON)))));
         return channel;
     }
 
@@ -77,15 +81,15 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     }
 
     public void ship(Selection items) {
-        certified(asBrand(() -> MOVING.ship(items, shop.party(brand), Optional.of(LYON))));
+        certified(asBrand(() -> MOVEMENTS.record(new ShipGoods(items, shop.party(brand), Optional.of(LYON)))));
     }
 
     public void receive(Selection items) {
-        certified(asShop(() -> MOVING.receive(items, Optional.of(HAMBURG))));
+        certified(asShop(() -> MOVEMENTS.record(new ReceiveGoods(items, Optional.of(HAMBURG)))));
     }
 
     public void sell(Selection items) {
-        certified(asShop(() -> MOVING.sell(items, HAMBURG)));
+        certified(asShop(() -> MOVEMENTS.record(new SellGoods(items, HAMBURG))));
     }
 
     public static void certified(Recorded recorded) {

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.code.CaseLabel;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -142,7 +143,7 @@ public final class TestWorks {
 
     public void ship(int first, int last) {
         settle();
-        recorded(supplier(MovingItems.class, it -> it.ship(new Selection.Range(ref, first, last), makerParty, PLACE)));
+        recorded(supplier(RecordingMovements.class, it -> it.record(new ShipGoods(new Selection.Range(ref, first, last), makerParty, PLACE))));
     }
 
     public void recorded(Recorded recorded) {

@@ -103,7 +103,12 @@ return all;
         });
     }
 
-    private List<BlockedGoods> look(Session session, Movement movement) {
+    /** The shares of a shipment with each unit in place of its items, also where only some of them are named. */
+List<BrandShare> withWholeUnits(OrganisationId self, List<BrandShare> shares) {
+return databases.of(self, session -> shares.stream().flatMap(share -> reader.read(session, share.items()).map(outlook -> WholeUnits.parts(session, outlook, "ship", share, true)).orElse(List.of(share)).stream()).toList());
+}
+
+private List<BlockedGoods> look(Session session, Movement movement) {
         List<BatchItems> items =
                 movement.shares().stream().flatMap(share -> share.items().stream()).toList();
         List<BlockedGoods> all = new ArrayList<>();

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.outcome;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Result of recording what happened to items. */
 public sealed interface Recorded {
@@ -8,14 +9,24 @@ public sealed interface Recorded {
      * Recorded, and on its way to the chain.
      *
      * @param outboxIds rows in the organisation's outbox, at least one for each brand of the items
+     * @param unit the unit of a packing or unpacking
      */
-    record Waiting(List<Long> outboxIds, int items) implements Recorded {
+record Waiting(List<Long> outboxIds, int items, Optional<Unit> unit) implements Recorded {
+public Waiting(List<Long> outboxIds, int items) { this(outboxIds, items, Optional.empty()); }
+
         public Waiting {
             outboxIds = List.copyOf(outboxIds);
         }
     }
 
-    /** Nothing was recorded. */
+    /**
+     * A case or pallet.
+     *
+     * @param label the number on its label, or its id when it has none
+     */
+record Unit(String id, String label) {}
+
+/** Nothing was recorded. */
     record NotRecorded(List<Refusal> refusals) implements Recorded {
         public NotRecorded {
             refusals = List.copyOf(refusals);

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -50,13 +51,13 @@ public class PackingIntoCases {
     /** An obstacle was found, and no case was packed. */
     public record Stopped(List<Refusal> refusals) implements Outcome {}
 
-    private final MovingItems moving;
+    private final RecordingMovements movements;
     private final FillingCases filling;
     private final CurrentUser user;
 
     @Inject
-    PackingIntoCases(MovingItems moving, FillingCases filling, CurrentUser user) {
-        this.moving = moving;
+    PackingIntoCases(RecordingMovements movements, FillingCases filling, CurrentUser user) {
+        this.movements = movements;
         this.filling = filling;
         this.user = user;
     }
@@ -66,8 +67,8 @@ public class PackingIntoCases {
             return new Stopped(List.of(new Refusal("", "cases.size")));
         }
         Recorded released = line.lot().isBlank()
-                ? moving.release(line.items(), where)
-                : moving.releaseLot(line.items(), line.lot(), where);
+                ? movements.record(new ReleaseGoods(line.items(), where))
+                : movements.record(new ReleaseGoods(line.items(), line.lot(), where));
         if (released instanceof Recorded.NotRecorded not) {
             if (!isReleased(not)) {
                 return new Stopped(not.refusals());

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -28,12 +29,12 @@ public class TakingPartsBack {
     public record Parcel(String id, String customer, String part, String label, int pieces, String words) {}
 
     private final Customers customers;
-    private final MovingItems moving;
+    private final RecordingMovements movements;
 
     @Inject
-    TakingPartsBack(Customers customers, MovingItems moving) {
+    TakingPartsBack(Customers customers, RecordingMovements movements) {
         this.customers = customers;
-        this.moving = moving;
+        this.movements = movements;
     }
 
     public List<Parcel> coming() {
@@ -59,7 +60,7 @@ public class TakingPartsBack {
                 .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(2))));
         return parts.isEmpty()
                 ? new Recorded.NotRecorded(List.of(new Refusal("", "purchasing.no-parcel")))
-                : moving.receive(new Selection.OfRanges(parts), where);
+                : movements.record(new ReceiveGoods(new Selection.OfRanges(parts), where));
     }
 
     private static Sql returned(Customers.Customer customer) {

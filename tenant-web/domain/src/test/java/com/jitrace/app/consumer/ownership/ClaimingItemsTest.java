@@ -9,7 +9,9 @@ import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.HiddenCodes;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReturnGoods;
+import com.jitrace.app.goods.movement.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -36,7 +38,7 @@ class ClaimingItemsTest {
     void aClaimGivesTheSamePublicLineAsAShopsSale() {
         TestOwner inAShop = TestOwner.buyer();
         TestChannel.certified(BAGS.asBrand(
-                () -> APPLICATION.the(MovingItems.class).sell(only(inAShop), new PlaceInput("DE-HH", "Hamburg"))));
+                () -> APPLICATION.the(RecordingMovements.class).record(new SellGoods(only(inAShop), new PlaceInput("DE-HH", "Hamburg")))));
         done(inAShop.claim());
         done(buyer.claim());
 
@@ -49,14 +51,14 @@ class ClaimingItemsTest {
                         .verdict()
                         .state())
                 .isEqualTo(State.SOLD);
-        assertThat(BAGS.asBrand(() -> APPLICATION.the(MovingItems.class).sell(only(buyer), TestChannel.LYON)))
+        assertThat(BAGS.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new SellGoods(only(buyer), TestChannel.LYON))))
                 .isInstanceOf(Recorded.NotRecorded.class);
     }
 
     @Test
     void aShopIsToldAtOnceThatAnOwnedItemCannotBeTakenBack() {
         done(buyer.claim());
-        assertThat(BAGS.asBrand(() -> APPLICATION.the(MovingItems.class).takeBack(only(buyer), Optional.empty())))
+        assertThat(BAGS.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new ReturnGoods(only(buyer), Optional.empty()))))
                 .isInstanceOfSatisfying(
                         Recorded.NotRecorded.class,
                         not -> assertThat(not.refusals())
@@ -66,7 +68,7 @@ class ClaimingItemsTest {
 
     @Test
     void anItemThatItsOwnerGaveUpIsTakenBackSoldAndClaimedAgain() {
-        MovingItems moving = APPLICATION.the(MovingItems.class);
+        RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
         BAGS.ship(only(buyer));
         done(buyer.claim());
         OwnableItem owned = buyer.item();
@@ -79,13 +81,13 @@ class ClaimingItemsTest {
 
         done(buyer.say(OwnersWord.Kind.RENOUNCE));
         assertThat(buyer.item().verdict().owner()).isEmpty();
-        TestChannel.certified(BAGS.asBrand(() -> moving.takeBack(only(buyer), Optional.empty())));
-        TestChannel.certified(BAGS.asBrand(() -> moving.sell(only(buyer), TestChannel.LYON)));
+        TestChannel.certified(BAGS.asBrand(() -> movements.record(new ReturnGoods(only(buyer), Optional.empty()))));
+        TestChannel.certified(BAGS.asBrand(() -> movements.record(new SellGoods(only(buyer), TestChannel.LYON))));
         TestOwner next = buyer.another();
         done(next.claim());
         assertThat(next.owns()).isTrue();
         assertThat(next.item().verdict().sale().map(Verdict.Sale::region)).contains("FR-ARA");
-        assertThat(BAGS.asBrand(() -> moving.takeBack(only(next), Optional.empty())))
+        assertThat(BAGS.asBrand(() -> movements.record(new ReturnGoods(only(next), Optional.empty()))))
                 .isInstanceOf(Recorded.NotRecorded.class);
     }
 
@@ -133,9 +135,9 @@ class ClaimingItemsTest {
 
     @Test
     void anItemThatWasTakenBackAndIsOnItsWayShowsTheBuyersPlace() {
-        MovingItems moving = APPLICATION.the(MovingItems.class);
-        TestChannel.certified(BAGS.asBrand(() -> moving.sell(only(buyer), TestChannel.LYON)));
-        TestChannel.certified(BAGS.asBrand(() -> moving.takeBack(only(buyer), Optional.empty())));
+        RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
+        TestChannel.certified(BAGS.asBrand(() -> movements.record(new SellGoods(only(buyer), TestChannel.LYON))));
+        TestChannel.certified(BAGS.asBrand(() -> movements.record(new ReturnGoods(only(buyer), Optional.empty()))));
         BAGS.ship(only(buyer));
         assertThat(done(buyer.claim())).isEqualTo(2);
         assertThat(buyer.item().verdict().sale().map(Verdict.Sale::region)).contains("DE-HH");

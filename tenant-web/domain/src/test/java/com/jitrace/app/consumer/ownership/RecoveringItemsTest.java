@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.code.HiddenCodes;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
 import com.jitrace.app.leaving.EndingOrganisation;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.ClosingOrganisations;
@@ -96,7 +97,7 @@ class RecoveringItemsTest {
         String product = brand.product("Heirloom");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
         TestChannel.certified(
-                made.asBrand(() -> APPLICATION.the(MovingItems.class).release(made.items(0, 0), Optional.empty())));
+                made.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new ReleaseGoods(made.items(0, 0), Optional.empty()))));
         TestOwner heir = TestOwner.of(made.code(0));
         done(heir.another().claim());
         done(recovering.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 18"));

@@ -8,8 +8,11 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.custody.KnownItems;
-import com.jitrace.app.goods.movement.MovingItems;
-import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.movement.PackGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
@@ -42,7 +45,7 @@ class ImportingMovementsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 
     private final ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
-    private final MovingItems moving = APPLICATION.the(MovingItems.class);
+    private final RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
 
     private ImportingMovements.DryRun read(String act, String text) {
         return (ImportingMovements.DryRun) importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC);
@@ -61,10 +64,10 @@ class ImportingMovementsTest {
                 .status();
     }
 
-    private static PackingItems.Packed pack(TestChannel wine, int first, String sscc) {
+    private static Recorded pack(TestChannel wine, int first, String sscc) {
         return wine.asBrand(() -> APPLICATION
-                .the(PackingItems.class)
-                .pack(wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty()));
+                .the(RecordingMovements.class)
+                .record(new PackGoods(wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty())));
     }
 
     @Test
@@ -141,7 +144,7 @@ class ImportingMovementsTest {
                 .map(ImportingMovementsTest::swapped)
                 .findFirst()
                 .orElseThrow();
-        assertThat(wine.asBrand(() -> moving.sell(new Selection.Codes(List.of(swapped)), TestChannel.LYON))
+        assertThat(wine.asBrand(() -> movements.record(new SellGoods(new Selection.Codes(List.of(swapped)), TestChannel.LYON)))
                         .toString())
                 .contains("capture.keyboard");
         assertThat(wine.asBrand(() -> read("release", "code\n" + swapped)).faults())
@@ -168,7 +171,7 @@ class ImportingMovementsTest {
         }
         APPLICATION.settle();
         TestChannel.certified(
-                wine.asBrand(() -> moving.ship(wine.items(0, 1), north.party(wine.brand()), Optional.empty())));
+                wine.asBrand(() -> movements.record(new ShipGoods(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
 
         ImportingMovements.DryRun run = north.as(
                 Role.DISTRIBUTOR,

@@ -2,8 +2,9 @@ package com.jitrace.app.goods.unit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.MovingItems;
-import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.movement.PackGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -20,11 +21,11 @@ class DeliveringLabelsTest {
     void theAddresseeLearnsTheLabelThoughNothingReachedItWithTheDecision() {
         TestChannel wine = TestChannel.of("Labelled wine");
         Databases databases = APPLICATION.the(Databases.class);
-        PackingItems packing = APPLICATION.the(PackingItems.class);
-        MovingItems moving = APPLICATION.the(MovingItems.class);
-        wine.asBrand(() -> packing.pack(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty()));
+        
+        RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
+        wine.asBrand(() -> movements.record(new PackGoods(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
         APPLICATION.settle();
-        wine.asBrand(() -> moving.ship(new Selection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty()));
+        wine.asBrand(() -> movements.record(new ShipGoods(new Selection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
         // what a crash right after the commit leaves
         databases.of(wine.shop().id(), session -> {
             Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);

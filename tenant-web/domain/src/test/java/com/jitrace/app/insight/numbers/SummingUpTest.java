@@ -2,7 +2,8 @@ package com.jitrace.app.insight.numbers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReturnGoods;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.time.LocalDate;
@@ -25,7 +26,7 @@ class SummingUpTest {
         wine.receive(wine.items(0, 19));
         wine.sell(wine.items(0, 4));
         TestChannel.certified(wine.asShop(
-                () -> APPLICATION.the(MovingItems.class).takeBack(wine.items(4, 4), Optional.of(TestChannel.HAMBURG))));
+                () -> APPLICATION.the(RecordingMovements.class).record(new ReturnGoods(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
 
         assertThat(wine.asBrand(() -> sums.byRegion(month)))
                 .isEqualTo(Map.of("FR-ARA", new Figures(30, 10, 0, 0, 0), "DE-HH", new Figures(16, 0, 0, 4, 0)));

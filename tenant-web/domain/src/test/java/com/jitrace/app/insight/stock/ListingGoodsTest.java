@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.NotAllowed;
@@ -91,7 +92,7 @@ class ListingGoodsTest {
     @Test
     void anOrderNamesItsLastItemsThatAreNotReleased() {
         TestChannel.certified(
-                wine.asBrand(() -> APPLICATION.the(MovingItems.class).release(wine.items(65, 79), Optional.empty())));
+                wine.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new ReleaseGoods(wine.items(65, 79), Optional.empty()))));
 
         assertThat(wine.asBrand(APPLICATION.the(ListingProducts.class)::unreleased))
                 .containsEntry(wine.ref(), new ListingProducts.Unreleased(80, 99, 5));

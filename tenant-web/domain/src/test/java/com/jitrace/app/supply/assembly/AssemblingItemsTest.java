@@ -5,7 +5,8 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -179,7 +180,7 @@ class AssemblingItemsTest {
 
     private List<String> ship(String code) {
         return faults(
-                works.admin(MovingItems.class, it -> it.ship(Selection.Codes.of(code), works.supplierParty, PLACE)));
+                works.admin(RecordingMovements.class, it -> it.record(new ShipGoods(Selection.Codes.of(code), works.supplierParty, PLACE))));
     }
 
     private static List<String> faults(Recorded recorded) {

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
@@ -41,8 +42,8 @@ class MakingDossiersTest {
         String product = brand.product("Shaft");
         String drawing = describe(brand.gtin(1));
         String ref = brand.codes(product, 2);
-        MovingItems moving = application.the(MovingItems.class);
-        assertThat(brand.as(Role.BRAND_ADMIN, () -> moving.release(new Selection.Range(ref, 0, 1), Optional.empty())))
+        RecordingMovements movements = application.the(RecordingMovements.class);
+        assertThat(brand.as(Role.BRAND_ADMIN, () -> movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), Optional.empty()))))
                 .isInstanceOf(Recorded.Waiting.class);
         application.settle();
         MakingDossiers making = application.the(MakingDossiers.class);

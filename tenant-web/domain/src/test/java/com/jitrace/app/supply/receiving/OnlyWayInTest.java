@@ -23,8 +23,8 @@ class OnlyWayInTest {
                 .map(owner -> owner.getSimpleName())
                 .collect(Collectors.toSet());
         assertThat(makers)
-                .as("those of capture write through Recording.write, but CommittingImport, which asks itself")
+                .as("those in goods write through Recording, which asks about the gate")
                 .containsExactlyInAnyOrder(
-                        "DecisionLog", "MovingItems", "ReceivingGoods", "SettlementMoves", "CommittingImport");
+                        "DecisionLog", "ItemPlanner", "ReceivingGoods", "SettlementMoves", "CommittingImport");
     }
 }

@@ -10,7 +10,11 @@ import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -67,7 +71,7 @@ public class DemoJourney {
     private final DescribingProducts describing;
     private final Catalogue catalogue;
     private final OrderingCodes ordering;
-    private final MovingItems moving;
+    private final RecordingMovements movements;
     private final DemoExport exports;
 
     @Inject
@@ -105,12 +109,12 @@ public class DemoJourney {
             DescribingProducts describing,
             Catalogue catalogue,
             OrderingCodes ordering,
-            MovingItems moving,
+            RecordingMovements movements,
             DemoExport exports) {
         this.describing = describing;
         this.catalogue = catalogue;
         this.ordering = ordering;
-        this.moving = moving;
+        this.movements = movements;
         this.exports = exports;
     }
 
@@ -126,12 +130,12 @@ public class DemoJourney {
                 .id();
         persons.as("brand-admin@demo", () -> {
             done.untilFinal(cast.brand(), authorising.authorise(distributor, scope()));
-            move(cast.brand(), moving.release(new Selection.Range(ref, 0, 899), Optional.of(REIMS)), done);
+            move(cast.brand(), movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 899), Optional.of(REIMS))), done);
             move(
                     cast.brand(),
-                    moving.release(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS)),
+                    movements.record(new ReleaseGoods(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
                     done);
-            move(cast.brand(), moving.ship(new Selection.Range(ref, 0, 199), distributor, Optional.of(REIMS)), done);
+            move(cast.brand(), movements.record(new ShipGoods(new Selection.Range(ref, 0, 199), distributor, Optional.of(REIMS))), done);
             if (cancelling.cancel(ref, CANCELLED_FROM, CODES - 1) instanceof CancellingCodes.Waiting waiting) {
                 done.untilFinal(cast.brand(), waiting.outboxId());
             }
@@ -139,8 +143,8 @@ public class DemoJourney {
         });
         done.untilFinal(cast.brand(), recall(recalled, persons));
         persons.as("distributor@demo", () -> {
-            move(cast.distributor(), moving.receive(new Selection.Range(ref, 0, 199), Optional.of(HAMBURG)), done);
-            move(cast.distributor(), moving.sell(new Selection.Range(ref, 0, 9), HAMBURG), done);
+            move(cast.distributor(), movements.record(new ReceiveGoods(new Selection.Range(ref, 0, 199), Optional.of(HAMBURG))), done);
+            move(cast.distributor(), movements.record(new SellGoods(new Selection.Range(ref, 0, 9), HAMBURG)), done);
             return true;
         });
         DemoCrowd.check(counting, new CountingChecks.Checked(cast.brand(), ref, REPEATED, ItemState.RELEASED));

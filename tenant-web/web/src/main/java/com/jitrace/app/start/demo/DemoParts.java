@@ -1,6 +1,7 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -51,7 +52,7 @@ public class DemoParts {
     private TracingParts tracing;
 
     @Inject
-    private MovingItems moving;
+    private RecordingMovements movements;
 
     @Inject
     private AssemblingItems assembling;
@@ -150,7 +151,7 @@ public class DemoParts {
         String ref = persons.as("brand-admin@demo", () -> journey.order(cast, products.magnum(), LET_IN, done));
         persons.as("brand-admin@demo", () -> {
             DemoJourney.move(
-                    cast.brand(), moving.release(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS)), done);
+                    cast.brand(), movements.record(new ReleaseGoods(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))), done);
             return true;
         });
         return exports.lines(ref, persons, done);

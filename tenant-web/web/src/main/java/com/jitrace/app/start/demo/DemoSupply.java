@@ -1,6 +1,7 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -27,13 +28,13 @@ public class DemoSupply {
 
     private final DrawingCodes drawing;
     private final RegisteringParts registering;
-    private final MovingItems moving;
+    private final RecordingMovements movements;
 
     @Inject
-    DemoSupply(DrawingCodes drawing, RegisteringParts registering, MovingItems moving) {
+    DemoSupply(DrawingCodes drawing, RegisteringParts registering, RecordingMovements movements) {
         this.drawing = drawing;
         this.registering = registering;
-        this.moving = moving;
+        this.movements = movements;
     }
 
     /**
@@ -57,7 +58,7 @@ public class DemoSupply {
             register(way, codes.get(i)[CODE_COLUMN], i, measured, done);
         }
         Selection.Range all = new Selection.Range(drawn.ref(), 0, pieces - 1);
-        DemoJourney.move(way.supplier(), moving.ship(all, way.brandParty(), Optional.of(HAMBURG)), done);
+        DemoJourney.move(way.supplier(), movements.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))), done);
         return codes;
     }
 

@@ -2,9 +2,15 @@ package com.jitrace.app.web.rest;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison;
 import com.jitrace.app.goods.delivery.ReceivingGoods;
-import com.jitrace.app.goods.movement.CorrectingRecords;
-import com.jitrace.app.goods.movement.MovingItems;
-import com.jitrace.app.goods.movement.PackingItems;
+import com.jitrace.app.goods.movement.CorrectRecord;
+import com.jitrace.app.goods.movement.PackGoods;
+import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.ReturnGoods;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.UnpackGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.NamingRefusedCodes;
@@ -42,16 +48,14 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class MovementsResource {
     @Inject
-    private MovingItems moving;
+    private RecordingMovements movements;
 
     @Inject
     private Clock clock;
 
-    @Inject
-    private PackingItems packing;
+    
 
-    @Inject
-    private CorrectingRecords correcting;
+    
 
     @Inject
     private ReceivingGoods receiving;
@@ -72,9 +76,7 @@ public class MovementsResource {
                 request,
                 recorded(
                         request,
-                        lot.isPresent()
-                                ? moving.releaseLot(Requests.selection(request), lot.get(), Requests.where(request))
-                                : moving.release(Requests.selection(request), Requests.where(request))),
+                        movements.record(new ReleaseGoods(Requests.selection(request), lot, Requests.where(request)))),
                 "lot");
     }
 
@@ -87,8 +89,8 @@ public class MovementsResource {
                 request,
                 recorded(
                         request,
-                        moving.ship(
-                                Requests.selection(request), Requests.text(request, "to"), Requests.where(request))),
+                        movements.record(new ShipGoods(
+                                Requests.selection(request), Requests.text(request, "to"), Requests.where(request)))),
                 "to");
     }
 
@@ -117,7 +119,7 @@ public class MovementsResource {
                     "observe");
         }
         return remarked(
-                request, recorded(request, moving.receive(Requests.selection(request), Requests.where(request))));
+                request, recorded(request, movements.record(new ReceiveGoods(Requests.selection(request), Requests.where(request)))));
     }
 
     private static List<String> some(JsonObject request, String field) {
@@ -153,7 +155,7 @@ public class MovementsResource {
                 .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
         long at = request.containsKey("at") && !request.isNull("at") ? Requests.time(request, "at", now) : now;
-        return remarked(request, recorded(request, moving.sell(goods, where, at)), "at");
+        return remarked(request, recorded(request, movements.record(new SellGoods(goods, where, Optional.of(at)))), "at");
     }
 
     /** Compares the scanned pieces with the expected ones; records nothing. */
@@ -178,7 +180,7 @@ public class MovementsResource {
     @Path("returns")
     public Response takeBack(JsonObject request) {
         return remarked(
-                request, recorded(request, moving.takeBack(Requests.selection(request), Requests.where(request))));
+                request, recorded(request, movements.record(new ReturnGoods(Requests.selection(request), Requests.where(request)))));
     }
 
     /** {@code "into"} names an existing unit; without it a new one is created, with {@code "sscc"} on its label. */
@@ -189,11 +191,11 @@ public class MovementsResource {
                 request,
                 packed(
                         request,
-                        packing.pack(
+                        movements.record(new PackGoods(
                                 Requests.selection(request),
                                 Requests.optionalText(request, "into"),
                                 Requests.optionalText(request, "sscc"),
-                                Requests.where(request))),
+                                Requests.where(request)))),
                 "into",
                 "sscc");
     }
@@ -206,8 +208,8 @@ public class MovementsResource {
                 request,
                 packed(
                         request,
-                        packing.unpack(
-                                Requests.selection(request), Requests.text(request, "from"), Requests.where(request))),
+                        movements.record(new UnpackGoods(
+                                Requests.selection(request), Requests.text(request, "from"), Requests.where(request)))),
                 "from");
     }
 
@@ -217,20 +219,21 @@ public class MovementsResource {
     public Response correct(JsonObject request) {
         return recorded(
                 request,
-                correcting.correct(Requests.longWhole(request, "submission", Long.MAX_VALUE), Requests.where(request)));
+                movements.record(new CorrectRecord(Requests.longWhole(request, "submission", Long.MAX_VALUE), Requests.where(request))));
     }
 
-    private Response packed(JsonObject request, PackingItems.Packed outcome) {
-        if (outcome instanceof PackingItems.Waiting waiting) {
+    private Response packed(JsonObject request, Recorded outcome) {
+if (outcome instanceof Recorded.Waiting waiting) {
+long submission = waiting.outboxIds().getFirst();
             return Response.accepted(JsonFactory.object()
-                            .add("unit", waiting.unit())
+                            .add("unit", waiting.unit().orElseThrow().id())
                             .add("items", waiting.items())
-                            .add("submissions", JsonFactory.array().add(waiting.outboxId()))
+                            .add("submissions", JsonFactory.array().add(submission))
                             .build())
-                    .location(URI.create("/api/v1/submissions/" + waiting.outboxId()))
+                    .location(URI.create("/api/v1/submissions/" + submission))
                     .build();
         }
-        return recorded(request, new Recorded.NotRecorded(((PackingItems.NotPacked) outcome).refusals()));
+        return recorded(request, outcome);
     }
 
     private Response recorded(JsonObject request, Recorded outcome) {

@@ -2,7 +2,8 @@ package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.movement.ReleasingCodes;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseRange;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CodeRangePage {
     private final ExportingCodes exporting;
-    private final ReleasingCodes releasing;
+    private final RecordingMovements movements;
     private final CancellingCodes cancelling;
     private final Shell shell;
 
@@ -31,9 +32,9 @@ public class CodeRangePage {
     private String confirmation = "";
 
     @Inject
-    CodeRangePage(ExportingCodes exporting, ReleasingCodes releasing, CancellingCodes cancelling, Shell shell) {
+    CodeRangePage(ExportingCodes exporting, RecordingMovements movements, CancellingCodes cancelling, Shell shell) {
         this.exporting = exporting;
-        this.releasing = releasing;
+        this.movements = movements;
         this.cancelling = cancelling;
         this.shell = shell;
     }
@@ -61,7 +62,7 @@ public class CodeRangePage {
                 : outcome.tell(
                         "codes?batch=" + wanted.ref(),
                         "release",
-                        releasing.release(wanted.ref(), wanted.first(), wanted.last(), place.where()));
+                        movements.record(new ReleaseRange(wanted, place.where())));
     }
 
     public @Nullable String cancel() {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.movement.CorrectingRecords;
+import com.jitrace.app.goods.movement.CorrectRecord;
+import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CorrectionForm {
-    private final CorrectingRecords correcting;
+    private final RecordingMovements movements;
     private final MovementOutcome outcome;
     private final Shell shell;
     private final PlaceForm place = new PlaceForm();
@@ -19,8 +20,8 @@ public class CorrectionForm {
     private String confirmation = "";
 
     @Inject
-    CorrectionForm(CorrectingRecords correcting, MovementOutcome outcome, Shell shell) {
-        this.correcting = correcting;
+    CorrectionForm(RecordingMovements movements, MovementOutcome outcome, Shell shell) {
+        this.movements = movements;
         this.outcome = outcome;
         this.shell = shell;
     }
@@ -31,7 +32,7 @@ public class CorrectionForm {
         }
         return place.unread()
                 ? outcome.noPlace(place)
-                : outcome.tell("goods", "correct", correcting.correct(submission, place.where()));
+                : outcome.tell("goods", "correct", movements.record(new CorrectRecord(submission, place.where())));
     }
 
     public PlaceForm getPlace() {

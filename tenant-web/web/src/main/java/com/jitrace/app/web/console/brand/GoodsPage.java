@@ -1,11 +1,18 @@
 package com.jitrace.app.web.console.brand;
 
-import com.jitrace.app.goods.movement.MovingItems;
-import com.jitrace.app.goods.movement.PackingItems;
-import com.jitrace.app.goods.movement.ReleasingCodes;
+import com.jitrace.app.goods.movement.PackGoods;
+import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ReleaseAndPackGoods;
+import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.ReleaseRange;
+import com.jitrace.app.goods.movement.ReturnGoods;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.UnpackGoods;
+import com.jitrace.app.goods.packing.NumberingUnits;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.packing.NumberingUnits;
 import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -33,14 +40,13 @@ public class GoodsPage {
     private static final String SHIP_WHOLE = "ship-whole";
     private static final String RELEASE_AND_PACK = "release-pack";
 
-    private final MovingItems moving;
+    private final RecordingMovements movements;
     private final Partners partners;
     private final HomePage home;
     private final CurrentUser user;
     private final Shell shell;
 
-    @Inject
-    private PackingItems packing;
+    
 
     @Inject
     private MovementOutcome outcome;
@@ -57,8 +63,7 @@ public class GoodsPage {
     @Inject
     private Here here;
 
-    @Inject
-    private ReleasingCodes releasing;
+    
 
     private String codes = "";
     private final RangeForm range = new RangeForm();
@@ -71,8 +76,8 @@ public class GoodsPage {
     private @Nullable List<Partners.Addressee> addressees;
 
     @Inject
-    GoodsPage(MovingItems moving, Partners partners, HomePage home, CurrentUser user, Shell shell) {
-        this.moving = moving;
+    GoodsPage(RecordingMovements movements, Partners partners, HomePage home, CurrentUser user, Shell shell) {
+        this.movements = movements;
         this.partners = partners;
         this.home = home;
         this.user = user;
@@ -109,7 +114,7 @@ public class GoodsPage {
         place.where().ifPresent(places::keep);
         return switch (here.text("act")) {
             case "release" -> release();
-            case "ship" -> ship(MovingItems.PartialCase.ASK);
+            case "ship" -> ship(ShipGoods.PartialCase.ASK);
             case "receive" -> receive();
             case "sell" -> sell();
             case "return" -> takeBack();
@@ -130,54 +135,53 @@ public class GoodsPage {
     /** The row of a new order may have more items than one record takes. */
     private @Nullable String release() {
         if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
-            Selection.Range all = ranges.getFirst();
-            return at("release", where -> releasing.release(all.ref(), all.first(), all.last(), where));
+            return at("release", where -> movements.record(new ReleaseRange(ranges.getFirst(), where)));
         }
-        return at("release", where -> moving.release(contents(), where));
+        return at("release", where -> movements.record(new ReleaseGoods(contents(), where)));
     }
 
     /** Ships cases as a whole when only some of their items are named. */
     public @Nullable String shipWhole() {
-        return ship(MovingItems.PartialCase.WHOLE);
+        return ship(ShipGoods.PartialCase.WHOLE);
     }
 
     /** Takes the named items out of their cases and ships them. */
     public @Nullable String shipPieces() {
-        return ship(MovingItems.PartialCase.PIECES);
+        return ship(ShipGoods.PartialCase.PIECES);
     }
 
-    private @Nullable String ship(MovingItems.PartialCase opened) {
+    private @Nullable String ship(ShipGoods.PartialCase opened) {
         return to.isEmpty()
                 ? shell.refuseAt("to", shell.say("goods.no-addressee"))
-                : at("ship", where -> offering(BlockReason.TORN, SHIP_WHOLE, moving.ship(contents(), to, where, opened)));
+                : at("ship", where -> offering(BlockReason.TORN, SHIP_WHOLE, movements.record(new ShipGoods(contents(), to, where, opened))));
     }
 
     private @Nullable String receive() {
-        return at("receive", where -> moving.receive(contents(), where));
+        return at("receive", where -> movements.record(new ReceiveGoods(contents(), where)));
     }
 
     private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
                 ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
-                : at("sell", where -> moving.sell(contents(), where.orElseThrow()));
+                : at("sell", where -> movements.record(new SellGoods(contents(), where.orElseThrow())));
     }
 
     private @Nullable String takeBack() {
-        return at("return", where -> moving.takeBack(contents(), where));
+        return at("return", where -> movements.record(new ReturnGoods(contents(), where)));
     }
 
     /** Packs the named goods into a new unit, or into the named one. */
     private @Nullable String pack() {
         return place.unread()
                 ? outcome.noPlace(place)
-                : tell("pack", packing.pack(contents(), named(unit), named(sscc), place.where()));
+                : tell("pack", movements.record(new PackGoods(contents(), named(unit), named(sscc), place.where())));
     }
 
     /** The same, but first releases the items that are not released yet. */
     public @Nullable String releaseAndPack() {
         return place.unread()
                 ? outcome.noPlace(place)
-                : tell("pack", packing.releaseAndPack(contents(), named(unit), named(sscc), place.where()));
+                : tell("pack", movements.record(new ReleaseAndPackGoods(new PackGoods(contents(), named(unit), named(sscc), place.where()))));
     }
 
     /** Whether the brand can create an SSCC for a new unit. */
@@ -215,21 +219,16 @@ public class GoodsPage {
     private @Nullable String unpack() {
         return place.unread()
                 ? outcome.noPlace(place)
-                : tell("unpack", packing.unpack(contents(), unit, place.where()));
+                : tell("unpack", movements.record(new UnpackGoods(contents(), unit, place.where())));
     }
 
     private @Nullable String at(String act, Function<Optional<PlaceInput>, Recorded> use) {
         return place.unread() ? outcome.noPlace(place) : outcome.tell(here.page(), act, use.apply(place.where()));
     }
 
-    private @Nullable String tell(String act, PackingItems.Packed packed) {
-        if (packed instanceof PackingItems.Waiting waiting) {
-            return shell.go(here.page(), "goods.recorded." + act, waiting.items(), waiting.label());
-        }
-        Recorded not = new Recorded.NotRecorded(((PackingItems.NotPacked) packed).refusals());
-        return outcome.tell(
-                here.page(), act, home.isBrand() ? offering(BlockReason.NOT_RELEASED, RELEASE_AND_PACK, not) : not);
-    }
+private @Nullable String tell(String act, Recorded recorded) {
+return outcome.tell(here.page(), act, home.isBrand() ? offering(BlockReason.NOT_RELEASED, RELEASE_AND_PACK, recorded) : recorded);
+}
 
     private static Optional<String> named(String text) {
         return Optional.of(text.trim()).filter(given -> !given.isEmpty());

@@ -32,7 +32,7 @@ class MovementOutcome {
     @Nullable
     String tell(String page, String act, Recorded recorded) {
         if (recorded instanceof Recorded.Waiting waiting) {
-            return shell.go(page, "goods.recorded." + act, waiting.items());
+            return shell.go(page, "goods.recorded." + act, waiting.items(), waiting.unit().map(Recorded.Unit::label).orElse(""));
         }
         Recorded.NotRecorded not = (Recorded.NotRecorded) recorded;
         not.refusals().stream().limit(REFUSALS_SHOWN_MAX).forEach(this::show);

@@ -1,7 +1,8 @@
 package com.jitrace.app.web.console.brand;
 
 import com.jitrace.app.goods.code.CaseLabel;
-import com.jitrace.app.goods.movement.MovingItems;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.recording.LastPlaces;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public class SuppliesPage {
     private final Supplying supplying;
     private final DrawingCodes drawing;
-    private final MovingItems moving;
+    private final RecordingMovements movements;
     private final MovementOutcome outcome;
     private final Shell shell;
 
@@ -59,10 +60,10 @@ public class SuppliesPage {
     private @Nullable List<Supplying.Drawn> drawn;
 
     @Inject
-    SuppliesPage(Supplying supplying, DrawingCodes drawing, MovingItems moving, MovementOutcome outcome, Shell shell) {
+    SuppliesPage(Supplying supplying, DrawingCodes drawing, RecordingMovements movements, MovementOutcome outcome, Shell shell) {
         this.supplying = supplying;
         this.drawing = drawing;
-        this.moving = moving;
+        this.movements = movements;
         this.outcome = outcome;
         this.shell = shell;
     }
@@ -206,7 +207,7 @@ public class SuppliesPage {
                 .findFirst();
         return known.isEmpty()
                 ? shell.refuse(shell.say("goods.no-addressee"))
-                : outcome.tell("supplies", "ship", moving.ship(range.selection(), to, place.where()));
+                : outcome.tell("supplies", "ship", movements.record(new ShipGoods(range.selection(), to, place.where())));
     }
 
     public RangeForm getRange() {

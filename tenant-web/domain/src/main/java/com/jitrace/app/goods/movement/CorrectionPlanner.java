@@ -2,14 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -32,38 +27,31 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Corrects an organisation's own records. The first record stays on the chain; a further entry restores the state before it, for the goods that no
+ * Plans corrections of own records. The first record stays on the chain; a further entry restores the state before it, for the goods that no
  * later entry has touched.
  */
 @ApplicationScoped
-public class CorrectingRecords {
+class CorrectionPlanner {
     private final Databases databases;
     private final Organisations organisations;
     private final Outbox outbox;
     private final Recording recording;
-    private final CurrentUser user;
+    private final CodeLookup codeLookup;
 
     @Inject
-    private CodeLookup codeLookup;
-
-    @Inject
-    CorrectingRecords(
-            Databases databases, Organisations organisations, Outbox outbox, Recording recording, CurrentUser user) {
+    CorrectionPlanner(Databases databases, Organisations organisations, Outbox outbox, Recording recording, CodeLookup codeLookup) {
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
         this.recording = recording;
-        this.user = user;
+        this.codeLookup = codeLookup;
     }
 
-    /** Corrects a certified submission of this organisation. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Recorded correct(long submission, Optional<PlaceInput> where) {
-        SignedIn who = user.required();
+MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
         OrganisationId self = who.organisation();
         Optional<Outbox.Certified> found = databases.of(self, session -> outbox.certified(session, submission));
         if (found.isEmpty()) {
-            return refused("capture.unknown-submission");
+            return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
         List<Statement> movements = certified.statements().stream()
@@ -71,13 +59,13 @@ public class CorrectingRecords {
                 .toList();
         Optional<Party> party = organisations.partyById(certified.partyId());
         if (movements.isEmpty() || party.isEmpty()) {
-            return refused("capture.not-correctable");
+            return MovementPlan.refused("", "capture.not-correctable");
         }
         List<BrandShare> shares = movements.stream()
                 .map(s -> share(self, party.get(), ((Movement) s).goods()))
                 .toList();
-        return databases.of(self, session -> {
-            List<BrandShare> one = List.of(merged(shares));
+        return new MovementPlan.Ready(session -> {
+List<BrandShare> one = List.of(merged(shares));
             return recording.write(
                     session,
                     who,
@@ -124,7 +112,4 @@ public class CorrectingRecords {
                 shares.stream().mapToInt(BrandShare::count).sum());
     }
 
-    private static Recorded refused(String code) {
-        return new Recorded.NotRecorded(List.of(new Refusal("", code)));
-    }
 }

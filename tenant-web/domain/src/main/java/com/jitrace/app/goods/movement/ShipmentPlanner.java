@@ -1,0 +1,59 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Plans shipments. */
+@ApplicationScoped
+class ShipmentPlanner {
+private static final String SHIP = "ship";
+
+    private final SelectionResolver resolver;
+    private final MovementRules rules;
+    private final CustodyRule custody;
+    private final Partners partners;
+    private final Recording recording;
+
+    @Inject
+    ShipmentPlanner(SelectionResolver resolver, MovementRules rules, CustodyRule custody, Partners partners, Recording recording) {
+        this.resolver = resolver;
+        this.rules = rules;
+        this.custody = custody;
+        this.partners = partners;
+        this.recording = recording;
+    }
+
+MovementPlan ship(SignedIn who, ShipGoods command) {
+if (!command.toParty().matches("[0-9a-f]{32}")) { return MovementPlan.refused("", "capture.unknown-addressee"); }
+OrganisationId self = who.organisation();
+ResolvedSelection goods = resolver.inPortions(self, command.goods());
+List<Refusal> refusals = goods.refusals().isEmpty() ? refusals(self, command, goods.shares()) : goods.refusals();
+if (!refusals.isEmpty()) { return new MovementPlan.Refused(refusals); }
+return switch (command.partialCase()) {
+case PIECES -> plan(who, command, goods.shares(), List.of());
+case ASK -> plan(who, command, goods.shares(), BlockedGoods.refusals(custody.partlySelected(self, goods.shares())));
+case WHOLE -> {
+List<BrandShare> whole = custody.withWholeUnits(self, goods.shares());
+yield plan(who, command, whole, refusals(self, command, whole));
+}
+};
+}
+
+private List<Refusal> refusals(OrganisationId self, ShipGoods command, List<BrandShare> shares) { return rules.firstRefusals(self, Movement.of(SHIP, command.where(), shares)); }
+
+private MovementPlan plan(SignedIn who, ShipGoods command, List<BrandShare> shares, List<Refusal> refusals) {
+if (refusals.isEmpty() && !shares.stream().map(BrandShare::party).distinct().allMatch(from -> partners.mayShip(from, command.toParty()))) { return MovementPlan.refused("", "partners.not-for-shipping"); }
+return MovementPlan.unless(refusals, session -> recording.write(session, who, recording.now(SHIP, command.where()), shares, (share, details) -> List.of(new Ship(share.goods(), command.toParty(), details))));
+}
+}
