@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.recording.AuthorisationChoice;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,12 +11,12 @@ import java.util.List;
 @ApplicationScoped
 class AuthorisationRule implements MovementRule {
     private final FreshReads reads;
-    private final Recording recording;
+    private final AuthorisationChoice authorisations;
 
     @Inject
-    AuthorisationRule(FreshReads reads, Recording recording) {
+    AuthorisationRule(FreshReads reads, AuthorisationChoice authorisations) {
         this.reads = reads;
-        this.recording = recording;
+        this.authorisations = authorisations;
     }
 
     @Override
@@ -26,6 +26,6 @@ class AuthorisationRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-return reads.confirmed(self, session -> movement.shares().stream().flatMap(share -> recording.refusal(session, movement.act(), movement.where(), share).stream()).toList());
+return reads.confirmed(self, session -> movement.shares().stream().flatMap(share -> authorisations.refusal(session, movement.act(), movement.where(), share).stream()).toList());
     }
 }

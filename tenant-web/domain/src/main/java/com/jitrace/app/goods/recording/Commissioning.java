@@ -51,12 +51,14 @@ public class Commissioning {
 
     private final VisibleCodes visibleCodes;
     private final Recording recording;
+    private final AuthorisationChoice authorisations;
     private final Outbox outbox;
 
     @Inject
-    Commissioning(VisibleCodes visibleCodes, Recording recording, Outbox outbox) {
+    Commissioning(VisibleCodes visibleCodes, Recording recording, AuthorisationChoice authorisations, Outbox outbox) {
         this.visibleCodes = visibleCodes;
         this.recording = recording;
+        this.authorisations = authorisations;
         this.outbox = outbox;
     }
 
@@ -79,8 +81,7 @@ public class Commissioning {
     public Optional<UncoveredRegion> uncovered(Session session, Role role, Optional<PlaceInput> where) {
         return role.own()
                 ? Optional.empty()
-                : recording
-                        .refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
+                : authorisations.refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
                         .flatMap(Refusal::region);
     }
 

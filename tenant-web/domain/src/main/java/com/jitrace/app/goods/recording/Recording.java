@@ -5,18 +5,13 @@ import com.jitrace.app.goods.custody.ExpectedGoodsReader;
 import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.outcome.UncoveredRegion;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.Unpack;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,7 +20,6 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,11 +33,6 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class Recording {
     private static final String RECEIVE = "receive";
-    private static final String NEVER_AUTHORISED = "capture.not-authorised";
-
-    /** The refusals for an authorisation that does not fit, from the worst fit to the best. */
-    private static final List<Reason> MISFITS =
-            List.of(Reason.AUTH_REVOKED, Reason.AUTH_TIME, Reason.AUTH_ACT, Reason.AUTH_PRODUCT, Reason.AUTH_REGION);
 
     /** Builds the statements for one brand's share. */
     @FunctionalInterface
@@ -59,20 +48,17 @@ public class Recording {
     public record Event(String name, Optional<PlaceInput> where, long at) {}
 
     private final Outbox outbox;
-    private final ReadModel model;
+    private final AuthorisationChoice authorisations;
+    private final ExpectedGoodsReader reader;
+    private final GatedParts gated;
     private final Clock clock;
 
     @Inject
-    private ExpectedGoodsReader reader;
-
-    @Inject
-    private GatedParts gated;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Recording(Outbox outbox, ReadModel model, Clock clock) {
+    Recording(Outbox outbox, AuthorisationChoice authorisations, ExpectedGoodsReader reader, GatedParts gated, Clock clock) {
         this.outbox = outbox;
-        this.model = model;
+        this.authorisations = authorisations;
+        this.reader = reader;
+        this.gated = gated;
         this.clock = clock;
     }
 
@@ -136,7 +122,7 @@ public class Recording {
             if (!entries.detailsByKey.containsKey(key)) {
                 Optional<Details> details = details(session, act, part);
                 if (details.isEmpty()) {
-                    return Optional.of(NEVER_AUTHORISED);
+                    return Optional.of(AuthorisationChoice.NEVER_AUTHORISED);
                 }
                 entries.detailsByKey.put(key, details.get());
             }
@@ -194,49 +180,7 @@ public class Recording {
         if (share.own()) {
             return Optional.of(details);
         }
-        Details placed = details;
-        return authorisation(
-                        model.authorisations(session),
-                        share.party().id(),
-                        new RequiredScope(act.name(), share.products(), act.where().map(PlaceInput::region), clock.millis()))
-                .map(auth -> placed.withAuth(auth.id()));
-    }
-
-    /** Why the validators would refuse this act; empty when this organisation knows no reason. */
-    public Optional<Refusal> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
-        return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
-    }
-
-    public Optional<Refusal> refusal(
-            Session session, String act, Optional<PlaceInput> where, Party partner, Set<String> products) {
-        return refusal(
-                model.authorisations(session),
-                partner.id(),
-                new RequiredScope(act, products, where.map(PlaceInput::region), clock.millis()));
-    }
-
-    static Optional<Refusal> refusal(List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
-        Optional<CertifiedAuthorisation> best = authorisation(all, party, scope);
-        if (best.isEmpty()) {
-            return Optional.of(new Refusal("", NEVER_AUTHORISED));
-        }
-        int fit = fit(best.get(), scope);
-        if (fit == MISFITS.size()) {
-            return Optional.empty();
-        }
-        List<String> allowed = all.stream()
-                .filter(auth -> auth.toParty().equals(party) && fit(auth, scope) == fit)
-                .flatMap(auth -> auth.regions().stream())
-                .distinct()
-                .sorted()
-                .toList();
-        return Optional.of(new Refusal(
-                "",
-                "refusal." + MISFITS.get(fit).name(),
-                Optional.empty(),
-                MISFITS.get(fit) == Reason.AUTH_REGION
-                        ? Optional.of(new UncoveredRegion(scope.region().orElse(""), allowed))
-                        : Optional.empty()));
+return authorisations.best(session, act.name(), act.where(), share).map(details::withAuth);
     }
 
     private Place place(Session session, PlaceInput where, long at) {
@@ -249,30 +193,4 @@ public class Recording {
         return new Place(coarse.country(), coarse.region(), Optional.of(outbox.commit(session, where.content(day))));
     }
 
-    /** What an authorisation has to cover. */
-    record RequiredScope(String act, Set<String> products, Optional<String> region, long time) {}
-
-    /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
-    static Optional<CertifiedAuthorisation> authorisation(
-            List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
-        return all.stream()
-                .filter(auth -> auth.toParty().equals(party))
-                .max(Comparator.comparingInt((CertifiedAuthorisation auth) -> fit(auth, scope))
-                        .thenComparingLong(CertifiedAuthorisation::from)
-                        .thenComparing(CertifiedAuthorisation::id));
-    }
-
-    /** The checks are in the validators' order, so that the reported refusal is that of the best fitting authorisation. */
-    private static int fit(CertifiedAuthorisation auth, RequiredScope scope) {
-        if (auth.revoked()) {
-            return 0;
-        } else if (scope.time() < auth.from() || scope.time() > auth.until()) {
-            return 1;
-        } else if (!auth.acts().contains(scope.act())) {
-            return 2;
-        } else if (!scope.products().stream().allMatch(auth::covers)) {
-            return 3;
-        }
-        return auth.coversRegion(scope.region().orElse("")) ? MISFITS.size() : MISFITS.size() - 1;
-    }
 }

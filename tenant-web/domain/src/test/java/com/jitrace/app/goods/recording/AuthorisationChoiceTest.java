@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class RecordingTest {
-    private static final Recording.RequiredScope SALE = new Recording.RequiredScope("sell", Set.of("p"), Optional.of("DE-HH"), 100);
+class AuthorisationChoiceTest {
+    private static final AuthorisationChoice.RequiredScope SALE = new AuthorisationChoice.RequiredScope("sell", Set.of("p"), Optional.of("DE-HH"), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {
@@ -41,12 +41,12 @@ class RecordingTest {
     @Test
     void whoWasNeverAuthorisedHasNone() {
         assertThat(chosen()).isEmpty();
-        assertThat(Recording.authorisation(List.of(auth("a", "sell", "*", "*", 0)), "another", SALE))
+        assertThat(AuthorisationChoice.authorisation(List.of(auth("a", "sell", "*", "*", 0)), "another", SALE))
                 .isEmpty();
     }
 
     private static Optional<String> chosen(CertifiedAuthorisation... all) {
-        return Recording.authorisation(List.of(all), "me", SALE).map(CertifiedAuthorisation::id);
+        return AuthorisationChoice.authorisation(List.of(all), "me", SALE).map(CertifiedAuthorisation::id);
     }
 
     private static CertifiedAuthorisation auth(String id, String act, String product, String region, long from) {

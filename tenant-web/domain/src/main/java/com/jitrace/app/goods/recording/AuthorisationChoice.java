@@ -1,0 +1,105 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Reason;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Chooses the authorisation under which a partner acts, and says why none fits. */
+@ApplicationScoped
+public class AuthorisationChoice {
+    static final String NEVER_AUTHORISED = "capture.not-authorised";
+
+    /** The refusals for an authorisation that does not fit, from the worst fit to the best. */
+    private static final List<Reason> MISFITS =
+            List.of(Reason.AUTH_REVOKED, Reason.AUTH_TIME, Reason.AUTH_ACT, Reason.AUTH_PRODUCT, Reason.AUTH_REGION);
+
+    private final ReadModel model;
+    private final Clock clock;
+
+    @Inject
+    AuthorisationChoice(ReadModel model, Clock clock) {
+        this.model = model;
+        this.clock = clock;
+    }
+
+/** The id of the authorisation that fits best; empty when the party never had one. */
+Optional<String> best(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+return authorisation(model.authorisations(session), share.party().id(), new RequiredScope(act, share.products(), where.map(PlaceInput::region), clock.millis())).map(CertifiedAuthorisation::id);
+}
+
+    /** Why the validators would refuse this act; empty when this organisation knows no reason. */
+    public Optional<Refusal> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+        return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
+    }
+
+    Optional<Refusal> refusal(
+            Session session, String act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+        return refusal(
+                model.authorisations(session),
+                partner.id(),
+                new RequiredScope(act, products, where.map(PlaceInput::region), clock.millis()));
+    }
+
+    static Optional<Refusal> refusal(List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
+        Optional<CertifiedAuthorisation> best = authorisation(all, party, scope);
+        if (best.isEmpty()) {
+            return Optional.of(new Refusal("", NEVER_AUTHORISED));
+        }
+        int fit = fit(best.get(), scope);
+        if (fit == MISFITS.size()) {
+            return Optional.empty();
+        }
+        List<String> allowed = all.stream()
+                .filter(auth -> auth.toParty().equals(party) && fit(auth, scope) == fit)
+                .flatMap(auth -> auth.regions().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of(new Refusal(
+                "",
+                "refusal." + MISFITS.get(fit).name(),
+                Optional.empty(),
+                MISFITS.get(fit) == Reason.AUTH_REGION
+                        ? Optional.of(new UncoveredRegion(scope.region().orElse(""), allowed))
+                        : Optional.empty()));
+    }
+
+    /** What an authorisation has to cover. */
+    record RequiredScope(String act, Set<String> products, Optional<String> region, long time) {}
+
+    /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
+    static Optional<CertifiedAuthorisation> authorisation(
+            List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
+        return all.stream()
+                .filter(auth -> auth.toParty().equals(party))
+                .max(Comparator.comparingInt((CertifiedAuthorisation auth) -> fit(auth, scope))
+                        .thenComparingLong(CertifiedAuthorisation::from)
+                        .thenComparing(CertifiedAuthorisation::id));
+    }
+
+    /** The checks are in the validators' order, so that the reported refusal is that of the best fitting authorisation. */
+    private static int fit(CertifiedAuthorisation auth, RequiredScope scope) {
+        if (auth.revoked()) {
+            return 0;
+        } else if (scope.time() < auth.from() || scope.time() > auth.until()) {
+            return 1;
+        } else if (!auth.acts().contains(scope.act())) {
+            return 2;
+        } else if (!scope.products().stream().allMatch(auth::covers)) {
+            return 3;
+        }
+        return auth.coversRegion(scope.region().orElse("")) ? MISFITS.size() : MISFITS.size() - 1;
+    }
+}
