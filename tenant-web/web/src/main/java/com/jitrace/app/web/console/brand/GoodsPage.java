@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.brand;
 
+import com.jitrace.app.goods.movement.MovementCommand;
 import com.jitrace.app.goods.movement.PackGoods;
 import com.jitrace.app.goods.movement.ReceiveGoods;
-import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.ReleaseAndPackGoods;
 import com.jitrace.app.goods.movement.ReleaseGoods;
 import com.jitrace.app.goods.movement.ReleaseRange;
@@ -10,18 +10,11 @@ import com.jitrace.app.goods.movement.ReturnGoods;
 import com.jitrace.app.goods.movement.SellGoods;
 import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.movement.UnpackGoods;
-import com.jitrace.app.goods.packing.NumberingUnits;
-import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.web.console.insight.GoodsList;
 import com.jitrace.app.web.console.layout.Here;
-import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -30,77 +23,40 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Releases, ships, receives, packs and sells goods: rows of a list, or scanned codes. */
 @Named
 @RequestScoped
 public class GoodsPage {
-    private static final String SHIP_WHOLE = "ship-whole";
-    private static final String RELEASE_AND_PACK = "release-pack";
-
-    private final RecordingMovements movements;
-    private final Partners partners;
-    private final HomePage home;
-    private final CurrentUser user;
-    private final Shell shell;
-
-    
-
-    @Inject
-    private MovementOutcome outcome;
-
-    @Inject
-    private NumberingUnits numbering;
-
-    @Inject
-    private GoodsList list;
-
-    @Inject
-    private LastPlaces places;
-
-    @Inject
-    private Here here;
-
-    
-
     private String codes = "";
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
     private String to = "";
     private String unit = "";
     private String sscc = "";
-    private String offered = "";
+    
     private Optional<Selection> rows = Optional.empty();
-    private @Nullable List<Partners.Addressee> addressees;
+
+    private final GoodsChoices choices;
+    private final MovementSubmitter submitter;
+    private final GoodsList list;
+    private final Here here;
+    private final Shell shell;
 
     @Inject
-    GoodsPage(RecordingMovements movements, Partners partners, HomePage home, CurrentUser user, Shell shell) {
-        this.movements = movements;
-        this.partners = partners;
-        this.home = home;
-        this.user = user;
+    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, Here here, Shell shell) {
+        this.choices = choices;
+        this.submitter = submitter;
+        this.list = list;
+        this.here = here;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
         codes = here.text("scanned");
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
-    }
-
-    /** What this person can record for chosen rows. */
-    public List<String> rowActs() {
-        return Stream.of("ship", "receive", "sell", "release", "pack")
-                .filter(act -> !act.equals("ship") || !addressees().isEmpty())
-                .filter(act -> !act.equals("release") || home.isBrand())
-                .toList();
-    }
-
-    /** The same for scanned codes. */
-    public List<String> acts() {
-        return Stream.concat(rowActs().stream(), Stream.of("unpack", "return")).toList();
+        choices.lastPlace().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     /** Records the chosen act for the chosen rows. */
@@ -111,123 +67,60 @@ public class GoodsPage {
 
     /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
     public @Nullable String record() {
-        place.where().ifPresent(places::keep);
+        place.where().ifPresent(choices::keepPlace);
         return switch (here.text("act")) {
             case "release" -> release();
             case "ship" -> ship(ShipGoods.PartialCase.ASK);
-            case "receive" -> receive();
+            case "receive" -> submit("receive", where -> new ReceiveGoods(contents(), where));
             case "sell" -> sell();
-            case "return" -> takeBack();
-            case "pack" -> pack();
+            case "return" -> submit("return", where -> new ReturnGoods(contents(), where));
+            case "pack" -> submit("pack", this::packing);
             case "unpack" -> unpack();
             default -> shell.refuse(shell.say("rows.no-act"));
         };
     }
 
-    /** The addressees to which this organisation can ship, by name. */
-    public List<Partners.Addressee> addressees() {
-        if (addressees == null) {
-            addressees = partners.addressees(user.required().organisation());
-        }
-        return addressees;
-    }
+/** The row of a new order may have more items than one record takes. */
+private @Nullable String release() {
+if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
+return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
+}
+return submit("release", where -> new ReleaseGoods(contents(), where));
+}
 
-    /** The row of a new order may have more items than one record takes. */
-    private @Nullable String release() {
-        if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
-            return at("release", where -> movements.record(new ReleaseRange(ranges.getFirst(), where)));
-        }
-        return at("release", where -> movements.record(new ReleaseGoods(contents(), where)));
-    }
+/** Ships cases as a whole when only some of their items are named. */
+public @Nullable String shipWhole() { return ship(ShipGoods.PartialCase.WHOLE); }
 
-    /** Ships cases as a whole when only some of their items are named. */
-    public @Nullable String shipWhole() {
-        return ship(ShipGoods.PartialCase.WHOLE);
-    }
+/** Takes the named items out of their cases and ships them. */
+public @Nullable String shipPieces() { return ship(ShipGoods.PartialCase.PIECES); }
 
-    /** Takes the named items out of their cases and ships them. */
-    public @Nullable String shipPieces() {
-        return ship(ShipGoods.PartialCase.PIECES);
-    }
+private @Nullable String ship(ShipGoods.PartialCase partialCase) {
+return to.isEmpty() ? shell.refuseAt("to", shell.say("goods.no-addressee")) : submit("ship", where -> new ShipGoods(contents(), to, where, partialCase));
+}
 
-    private @Nullable String ship(ShipGoods.PartialCase opened) {
-        return to.isEmpty()
-                ? shell.refuseAt("to", shell.say("goods.no-addressee"))
-                : at("ship", where -> offering(BlockReason.TORN, SHIP_WHOLE, movements.record(new ShipGoods(contents(), to, where, opened))));
-    }
+private @Nullable String sell() {
+return !place.unread() && place.where().isEmpty() ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region")) : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
+}
 
-    private @Nullable String receive() {
-        return at("receive", where -> movements.record(new ReceiveGoods(contents(), where)));
-    }
+/** Packs the named goods into a new unit, or into the named one. */
+private PackGoods packing(Optional<PlaceInput> where) { return new PackGoods(contents(), named(unit), named(sscc), where); }
 
-    private @Nullable String sell() {
-        return !place.unread() && place.where().isEmpty()
-                ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
-                : at("sell", where -> movements.record(new SellGoods(contents(), where.orElseThrow())));
-    }
-
-    private @Nullable String takeBack() {
-        return at("return", where -> movements.record(new ReturnGoods(contents(), where)));
-    }
-
-    /** Packs the named goods into a new unit, or into the named one. */
-    private @Nullable String pack() {
-        return place.unread()
-                ? outcome.noPlace(place)
-                : tell("pack", movements.record(new PackGoods(contents(), named(unit), named(sscc), place.where())));
-    }
-
-    /** The same, but first releases the items that are not released yet. */
-    public @Nullable String releaseAndPack() {
-        return place.unread()
-                ? outcome.noPlace(place)
-                : tell("pack", movements.record(new ReleaseAndPackGoods(new PackGoods(contents(), named(unit), named(sscc), place.where()))));
-    }
-
-    /** Whether the brand can create an SSCC for a new unit. */
-    public boolean isNumbering() {
-        return home.isBrand() && numbering.isPossible();
-    }
+/** Packs, but first releases the items that are not released yet. */
+public @Nullable String releaseAndPack() { return submit("pack", where -> new ReleaseAndPackGoods(packing(where))); }
 
     /** Fills in the next free SSCC; packs nothing. */
     public @Nullable String number() {
-        Optional<Sscc> next = numbering.next();
+        Optional<Sscc> next = choices.nextSscc();
         sscc = next.map(Sscc::value).orElse(sscc);
         return next.isPresent() ? null : shell.refuse(shell.say("goods.no-number"));
     }
 
-    /**
-     * Whether a follow-up step is offered. It is also offered while its own button press is processed, because Faces ignores buttons that are not
-     * rendered.
-     */
-    public boolean isOffered(String step) {
-        return offered.equals(step) || !shell.parameter("f:" + step).isEmpty();
-    }
+private @Nullable String unpack() {
+return submit("unpack", where -> new UnpackGoods(contents(), unit, where));
+}
 
-    /** Offers a follow-up step when this obstacle is the only one. */
-    private Recorded offering(BlockReason obstacle, String step, Recorded recorded) {
-        if (recorded instanceof Recorded.NotRecorded not
-                && not.refusals().stream()
-                        .allMatch(refusal -> refusal.blocked()
-                                .filter(blocked -> blocked.why() == obstacle)
-                                .isPresent())) {
-            offered = step;
-        }
-        return recorded;
-    }
-
-    private @Nullable String unpack() {
-        return place.unread()
-                ? outcome.noPlace(place)
-                : tell("unpack", movements.record(new UnpackGoods(contents(), unit, place.where())));
-    }
-
-    private @Nullable String at(String act, Function<Optional<PlaceInput>, Recorded> use) {
-        return place.unread() ? outcome.noPlace(place) : outcome.tell(here.page(), act, use.apply(place.where()));
-    }
-
-private @Nullable String tell(String act, Recorded recorded) {
-return outcome.tell(here.page(), act, home.isBrand() ? offering(BlockReason.NOT_RELEASED, RELEASE_AND_PACK, recorded) : recorded);
+private @Nullable String submit(String act, Function<Optional<PlaceInput>, MovementCommand> command) {
+return submitter.submit(act, place, command);
 }
 
     private static Optional<String> named(String text) {

@@ -1,0 +1,70 @@
+package com.jitrace.app.web.console.brand;
+
+import com.jitrace.app.goods.packing.NumberingUnits;
+import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.web.console.layout.HomePage;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the forms for goods offer to this person: acts, addressees, the next SSCC and the last place. */
+@Named
+@RequestScoped
+public class GoodsChoices {
+private @Nullable List<Partners.Addressee> addressees;
+
+    private final Partners partners;
+    private final NumberingUnits numbering;
+    private final LastPlaces places;
+    private final HomePage home;
+    private final CurrentUser user;
+
+    @Inject
+    GoodsChoices(Partners partners, NumberingUnits numbering, LastPlaces places, HomePage home, CurrentUser user) {
+        this.partners = partners;
+        this.numbering = numbering;
+        this.places = places;
+        this.home = home;
+        this.user = user;
+    }
+
+    /** What this person can record for chosen rows. */
+    public List<String> rowActs() {
+        return Stream.of("ship", "receive", "sell", "release", "pack")
+                .filter(act -> !act.equals("ship") || !addressees().isEmpty())
+                .filter(act -> !act.equals("release") || home.isBrand())
+                .toList();
+    }
+
+    /** The same for scanned codes. */
+    public List<String> acts() {
+        return Stream.concat(rowActs().stream(), Stream.of("unpack", "return")).toList();
+    }
+
+    /** The addressees to which this organisation can ship, by name. */
+    public List<Partners.Addressee> addressees() {
+        if (addressees == null) {
+            addressees = partners.addressees(user.required().organisation());
+        }
+        return addressees;
+    }
+
+    /** Whether the brand can create an SSCC for a new unit. */
+    public boolean isNumbering() {
+        return home.isBrand() && numbering.isPossible();
+    }
+
+Optional<Sscc> nextSscc() { return numbering.next(); }
+
+Optional<PlaceInput> lastPlace() { return places.last(); }
+
+void keepPlace(PlaceInput place) { places.keep(place); }
+}

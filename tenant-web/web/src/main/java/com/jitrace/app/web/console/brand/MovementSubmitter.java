@@ -1,0 +1,67 @@
+package com.jitrace.app.web.console.brand;
+
+import com.jitrace.app.goods.movement.MovementCommand;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.HomePage;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Records the command of a form for goods, shows the outcome, and offers a follow-up step where one removes the refusal. */
+@Named
+@RequestScoped
+public class MovementSubmitter {
+private static final String SHIP_WHOLE = "ship-whole";
+private static final String RELEASE_AND_PACK = "release-pack";
+
+private String offered = "";
+
+    private final RecordingMovements movements;
+    private final MovementOutcome outcome;
+    private final HomePage home;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    MovementSubmitter(RecordingMovements movements, MovementOutcome outcome, HomePage home, Here here, Shell shell) {
+        this.movements = movements;
+        this.outcome = outcome;
+        this.home = home;
+        this.here = here;
+        this.shell = shell;
+    }
+
+@Nullable String submit(String act, PlaceForm place, Function<Optional<PlaceInput>, MovementCommand> command) {
+if (place.unread()) { return outcome.noPlace(place); }
+Recorded recorded = movements.record(command.apply(place.where()));
+if (act.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
+offered = SHIP_WHOLE;
+} else if (act.equals("pack") && home.isBrand() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
+offered = RELEASE_AND_PACK;
+}
+return outcome.tell(here.page(), act, recorded);
+}
+
+    /**
+     * Whether a follow-up step is offered. It is also offered while its own button press is processed, because Faces ignores buttons that are not
+     * rendered.
+     */
+    public boolean isOffered(String step) {
+        return offered.equals(step) || !shell.parameter("f:" + step).isEmpty();
+    }
+
+private static boolean isOnly(BlockReason reason, Recorded recorded) {
+return switch (recorded) {
+case Recorded.Waiting waiting -> false;
+case Recorded.NotRecorded not -> not.refusals().stream().allMatch(refusal -> refusal.code().equals(reason.code()));
+};
+}
+}
