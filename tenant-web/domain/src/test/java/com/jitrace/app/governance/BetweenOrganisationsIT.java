@@ -62,8 +62,8 @@ class BetweenOrganisationsIT {
     void aCopiedNumberDoesNotHideAUnitOfTheAddressee() {
         String sscc = "106141411234567897";
         RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
-        Recorded.Waiting own = (Recorded.Waiting) WINE.asBrand(
-                () -> movements.record(new PackGoods(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty())));
+        Recorded.Waiting own = (Recorded.Waiting) WINE.asBrand(() -> movements.record(
+                new PackGoods(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty())));
         WINE.ship(WINE.items(12, 12));
         WINE.receive(WINE.items(12, 12));
         long now = APPLICATION.clock().millis();
@@ -80,7 +80,10 @@ class BetweenOrganisationsIT {
         APPLICATION.settle();
         TestChannel.certified(WINE.asShop(() -> APPLICATION
                 .the(RecordingMovements.class)
-                .record(new ShipGoods(new Selection.OfUnit(sscc), WINE.brand().party(WINE.brand()), Optional.of(TestChannel.HAMBURG)))));
+                .record(new ShipGoods(
+                        new Selection.OfUnit(sscc),
+                        WINE.brand().party(WINE.brand()),
+                        Optional.of(TestChannel.HAMBURG)))));
 
         Optional<String> found = APPLICATION
                 .the(Databases.class)
@@ -91,8 +94,9 @@ class BetweenOrganisationsIT {
     }
 
     private static Recorded ship(String to) {
-        return WINE.asShop(
-                () -> APPLICATION.the(RecordingMovements.class).record(new ShipGoods(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));
+        return WINE.asShop(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ShipGoods(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));
     }
 
     @Test

@@ -55,7 +55,8 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     public static TestChannel of(String productName) {
         String product = BRAND.product(productName);
         TestChannel channel = new TestChannel(BRAND, SHOP, product, BRAND.codes(product, 100));
-        certified(channel.asBrand(() -> MOVEMENTS.record(new ReleaseGoods(channel.items(0, 59), LOT, Optional.of(LYON)))));
+        certified(channel.asBrand(
+                () -> MOVEMENTS.record(new ReleaseGoods(channel.items(0, 59), LOT, Optional.of(LYON)))));
         return channel;
     }
 

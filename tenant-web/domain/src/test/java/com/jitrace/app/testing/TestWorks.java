@@ -143,7 +143,9 @@ public final class TestWorks {
 
     public void ship(int first, int last) {
         settle();
-        recorded(supplier(RecordingMovements.class, it -> it.record(new ShipGoods(new Selection.Range(ref, first, last), makerParty, PLACE))));
+        recorded(supplier(
+                RecordingMovements.class,
+                it -> it.record(new ShipGoods(new Selection.Range(ref, first, last), makerParty, PLACE))));
     }
 
     public void recorded(Recorded recorded) {

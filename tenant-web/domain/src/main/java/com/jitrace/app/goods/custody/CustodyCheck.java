@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.custody.ExpectedGoods.UnitState;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
@@ -94,7 +94,8 @@ public final class CustodyCheck {
     public Optional<BlockedGoods> around(String act, String id) {
         Optional<UnitState> holder = act.equals("unpack") ? goods.topmost(id) : goods.unit(id);
         return holder.filter(UnitState::sure)
-                .flatMap(unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside()))
+                .flatMap(
+                        unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside()))
                 .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
     }
 

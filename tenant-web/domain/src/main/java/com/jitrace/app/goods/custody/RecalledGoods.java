@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.account.Allowed;
@@ -76,7 +76,11 @@ public class RecalledGoods {
 
     @Inject
     RecalledGoods(
-            Databases databases, Organisations organisations, VisibleCodes visibleCodes, ReadModel model, Outbox outbox) {
+            Databases databases,
+            Organisations organisations,
+            VisibleCodes visibleCodes,
+            ReadModel model,
+            Outbox outbox) {
         this.databases = databases;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;

@@ -72,7 +72,11 @@ public final class WholeUnits {
      * @param partlySelected whether units of which only some items are named move as a whole, too
      */
     public static List<BrandShare> parts(
-            Session session, ExpectedGoodsReader.Outlook outlook, String act, BrandShare share, boolean partlySelected) {
+            Session session,
+            ExpectedGoodsReader.Outlook outlook,
+            String act,
+            BrandShare share,
+            boolean partlySelected) {
         if (!KEEPING.contains(act) || share.items().isEmpty()) {
             return List.of(share);
         }

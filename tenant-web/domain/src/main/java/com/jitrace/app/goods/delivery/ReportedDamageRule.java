@@ -22,6 +22,8 @@ class ReportedDamageRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-return movement.act().equals("sell") ? BlockedGoods.refusals(databases.of(self, session -> DamagedPieces.among(session, movement.shares()))) : List.of();
+        return movement.act().equals("sell")
+                ? BlockedGoods.refusals(databases.of(self, session -> DamagedPieces.among(session, movement.shares())))
+                : List.of();
     }
 }

@@ -62,11 +62,7 @@ class ReportingDeliveries {
     private record Group(DeliveryReport.Kind kind, Pieces pieces, boolean held) {}
 
     private void add(
-            Session session,
-            Set<String> own,
-            Group group,
-            List<DeliveryReport.Subject> all,
-            List<Refusal> refusals) {
+            Session session, Set<String> own, Group group, List<DeliveryReport.Subject> all, List<Refusal> refusals) {
         for (Pieces.Stretch stretch : group.pieces().stretches()) {
             List<DeliveryReports.Shipment> shipments = isOurs(session, own, stretch)
                     ? new DeliveryReports(session)

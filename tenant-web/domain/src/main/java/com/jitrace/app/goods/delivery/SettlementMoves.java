@@ -62,11 +62,7 @@ class SettlementMoves {
 
     @Inject
     SettlementMoves(
-            Databases databases,
-            ReadModel model,
-            SelectionResolver resolver,
-            PieceShares shares,
-            Recording recording) {
+            Databases databases, ReadModel model, SelectionResolver resolver, PieceShares shares, Recording recording) {
         this.databases = databases;
         this.model = model;
         this.resolver = resolver;
@@ -84,8 +80,7 @@ class SettlementMoves {
         for (Parcel parcel : parcels) {
             List<BrandShare> named = parcel.unit().isEmpty()
                     ? shares.of(self, parcel.pieces())
-                    : resolver
-                            .resolve(self, new Selection.OfUnit(parcel.unit()))
+                    : resolver.resolve(self, new Selection.OfUnit(parcel.unit()))
                             .shares();
             named.forEach(share -> moves.add(move(share, parcel, report, decision)));
         }

@@ -67,10 +67,13 @@ class CheckingRows {
                 units.put(row.named().unit(), row);
             }
         }
-items.stream().collect(Collectors.groupingBy(row -> row.where().map(PlaceInput::region))).forEach((region, rows) -> refuseItems(who, act, region.map(code -> new PlaceInput(code, "")), rows, refusals));
-if (refusals.values().stream().anyMatch(refusal -> refusal.code().equals(GatedParts.ONLY_AT_GATE))) {
-return read; // the commit refuses the file as a whole
-}
+        items.stream()
+                .collect(Collectors.groupingBy(row -> row.where().map(PlaceInput::region)))
+                .forEach((region, rows) ->
+                        refuseItems(who, act, region.map(code -> new PlaceInput(code, "")), rows, refusals));
+        if (refusals.values().stream().anyMatch(refusal -> refusal.code().equals(GatedParts.ONLY_AT_GATE))) {
+            return read; // the commit refuses the file as a whole
+        }
         Map<String, BrandShare> known = resolver.units(who.organisation(), units.keySet(), refusal -> {
             if (!made.contains(refusal.subject())) {
                 put(refusals, units.get(refusal.subject()), refusal);
@@ -95,8 +98,7 @@ return read; // the commit refuses the file as a whole
     }
 
     /** The units that other rows sell a part of, or that one entry cannot name. */
-    private List<Refusal> soldTwice(
-            SignedIn who, List<ImportCheck.Good> items, Map<String, BrandShare> units) {
+    private List<Refusal> soldTwice(SignedIn who, List<ImportCheck.Good> items, Map<String, BrandShare> units) {
         List<Refusal> refusals = new ArrayList<>();
         Pieces sold = Pieces.ofItems(shares(who, items).stream()
                 .flatMap(share -> share.items().stream())
@@ -104,8 +106,7 @@ return read; // the commit refuses the file as a whole
         for (Map.Entry<String, BrandShare> unit : units.entrySet()) {
             Pieces inside = Pieces.ofItems(unit.getValue().items());
             if (inside.isEmpty() || !sold.and(inside).isEmpty()) {
-                refusals.add(new Refusal(
-                        unit.getKey(), inside.isEmpty() ? "capture.too-much" : "capture.unit-twice"));
+                refusals.add(new Refusal(unit.getKey(), inside.isEmpty() ? "capture.too-much" : "capture.unit-twice"));
             } else {
                 sold = sold.or(inside);
             }
@@ -125,19 +126,15 @@ return read; // the commit refuses the file as a whole
 
     /** An unknown SSCC creates a new unit; an existing unit must be able to take contents. */
     private void targets(
-            SignedIn who,
-            List<ImportCheck.Good> rows,
-            Map<String, BrandShare> units,
-            Map<Integer, Refusal> refusals) {
+            SignedIn who, List<ImportCheck.Good> rows, Map<String, BrandShare> units, Map<Integer, Refusal> refusals) {
         Map<String, List<ImportCheck.Good>> byTarget =
                 rows.stream().collect(Collectors.groupingBy(ImportCheck.Good::other));
         byTarget.forEach((named, into) -> {
             Optional<String> unit = resolver.unit(who.organisation(), named);
-            Optional<Refusal> refusal =
-                    unit.isEmpty() && Sscc.read(named).isEmpty()
-                            ? Optional.of(new Refusal(named, "capture.unknown-unit"))
-                            : unit.flatMap(id -> contents(who, into.get(0), units)
-                                    .flatMap(share -> custody.intoUnit(who.organisation(), share, id)));
+            Optional<Refusal> refusal = unit.isEmpty() && Sscc.read(named).isEmpty()
+                    ? Optional.of(new Refusal(named, "capture.unknown-unit"))
+                    : unit.flatMap(id -> contents(who, into.get(0), units)
+                            .flatMap(share -> custody.intoUnit(who.organisation(), share, id)));
             refusal.ifPresent(wrong -> into.forEach(row -> put(refusals, row, wrong)));
         });
     }
@@ -153,62 +150,74 @@ return read; // the commit refuses the file as a whole
         return Optional.ofNullable(units.get(name)).flatMap(ImportCheck.Good::where);
     }
 
-    private static void put(
-            Map<Integer, Refusal> refusals, ImportCheck.@Nullable Good row, Refusal refusal) {
+    private static void put(Map<Integer, Refusal> refusals, ImportCheck.@Nullable Good row, Refusal refusal) {
         if (row != null) {
             refusals.putIfAbsent(row.row(), refusal);
         }
     }
 
-/** Asks the rules again without the refused rows, because a later stage is asked only when the earlier ones pass. */
-private void refuseItems(SignedIn who, String act, Optional<PlaceInput> where, List<ImportCheck.Good> rows, Map<Integer, Refusal> refusals) {
-Function<List<ImportCheck.Good>, List<Refusal>> ask = some -> rules.refusals(who.organisation(), Movement.ofEachItem(act, where, shares(who, some)));
-List<ImportCheck.Good> open = rows;
-while (!open.isEmpty()) {
-List<Refusal> found = ask.apply(open);
-if (found.isEmpty()) {
-return;
-}
-Map<Integer, Refusal> refused = ofItems(open, found);
-if (refused.isEmpty()) {
-refused = ofProducts(open, ask);
-}
-if (refused.isEmpty()) {
-open.forEach(row -> refusals.put(row.row(), found.getFirst()));
-}
-refusals.putAll(refused);
-open = open.stream().filter(row -> !refusals.containsKey(row.row())).toList();
-}
-}
+    /** Asks the rules again without the refused rows, because a later stage is asked only when the earlier ones pass. */
+    private void refuseItems(
+            SignedIn who,
+            String act,
+            Optional<PlaceInput> where,
+            List<ImportCheck.Good> rows,
+            Map<Integer, Refusal> refusals) {
+        Function<List<ImportCheck.Good>, List<Refusal>> ask =
+                some -> rules.refusals(who.organisation(), Movement.ofEachItem(act, where, shares(who, some)));
+        List<ImportCheck.Good> open = rows;
+        while (!open.isEmpty()) {
+            List<Refusal> found = ask.apply(open);
+            if (found.isEmpty()) {
+                return;
+            }
+            Map<Integer, Refusal> refused = ofItems(open, found);
+            if (refused.isEmpty()) {
+                refused = ofProducts(open, ask);
+            }
+            if (refused.isEmpty()) {
+                open.forEach(row -> refusals.put(row.row(), found.getFirst()));
+            }
+            refusals.putAll(refused);
+            open = open.stream().filter(row -> !refusals.containsKey(row.row())).toList();
+        }
+    }
 
-/** The rows whose items the refusals name. */
-private static Map<Integer, Refusal> ofItems(List<ImportCheck.Good> rows, List<Refusal> found) {
-Map<String, Integer> byItem = new HashMap<>();
-for (ImportCheck.Good row : rows) {
-IssuedItem item = row.named().item().orElseThrow();
-byItem.put(item.ref() + "/" + item.index(), row.row());
-}
-Map<Integer, Refusal> refused = new HashMap<>();
-for (Refusal refusal : found) {
-refusal.blocked().map(BlockedGoods::goods).ifPresent(goods -> {
-for (int index = goods.first(); index <= goods.last(); index++) {
-Integer row = byItem.get(goods.ref() + "/" + index);
-if (row != null) {
-refused.putIfAbsent(row, refusal);
-}
-}
-});
-}
-return refused;
-}
+    /** The rows whose items the refusals name. */
+    private static Map<Integer, Refusal> ofItems(List<ImportCheck.Good> rows, List<Refusal> found) {
+        Map<String, Integer> byItem = new HashMap<>();
+        for (ImportCheck.Good row : rows) {
+            IssuedItem item = row.named().item().orElseThrow();
+            byItem.put(item.ref() + "/" + item.index(), row.row());
+        }
+        Map<Integer, Refusal> refused = new HashMap<>();
+        for (Refusal refusal : found) {
+            refusal.blocked().map(BlockedGoods::goods).ifPresent(goods -> {
+                for (int index = goods.first(); index <= goods.last(); index++) {
+                    Integer row = byItem.get(goods.ref() + "/" + index);
+                    if (row != null) {
+                        refused.putIfAbsent(row, refusal);
+                    }
+                }
+            });
+        }
+        return refused;
+    }
 
-/** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
-private static Map<Integer, Refusal> ofProducts(List<ImportCheck.Good> rows, Function<List<ImportCheck.Good>, List<Refusal>> ask) {
-Map<Integer, Refusal> refused = new HashMap<>();
-rows.stream().collect(Collectors.groupingBy(row -> row.named().item().orElseThrow().productId())).values()
-.forEach(some -> ask.apply(some).stream().filter(refusal -> refusal.blocked().isEmpty()).findFirst().ifPresent(refusal -> some.forEach(row -> refused.put(row.row(), refusal))));
-return refused;
-}
+    /** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
+    private static Map<Integer, Refusal> ofProducts(
+            List<ImportCheck.Good> rows, Function<List<ImportCheck.Good>, List<Refusal>> ask) {
+        Map<Integer, Refusal> refused = new HashMap<>();
+        rows.stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.named().item().orElseThrow().productId()))
+                .values()
+                .forEach(some -> ask.apply(some).stream()
+                        .filter(refusal -> refusal.blocked().isEmpty())
+                        .findFirst()
+                        .ifPresent(refusal -> some.forEach(row -> refused.put(row.row(), refusal))));
+        return refused;
+    }
 
     /** The items of the rows by brand, in portions of a size that one entry can name. */
     private List<BrandShare> shares(SignedIn who, List<ImportCheck.Good> rows) {

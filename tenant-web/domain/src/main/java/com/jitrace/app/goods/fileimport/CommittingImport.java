@@ -48,8 +48,6 @@ public class CommittingImport {
     @Inject
     private PackingRows packing;
 
-    
-
     @Inject
     private Partners partners;
 
@@ -158,9 +156,7 @@ public class CommittingImport {
         }
     }
 
-    
-    private ImportingMovements.Outcome write(
-            Session session, MovementImport row, Work work) {
+    private ImportingMovements.Outcome write(Session session, MovementImport row, Work work) {
         Map<Group, List<ImportCheck.Good>> groups = work.rows().stream()
                 .collect(Collectors.groupingBy(
                         good -> new Group(good.where(), good.at(), good.other()),

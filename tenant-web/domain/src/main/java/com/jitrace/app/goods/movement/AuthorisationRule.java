@@ -26,6 +26,11 @@ class AuthorisationRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-return reads.confirmed(self, session -> movement.shares().stream().flatMap(share -> authorisations.refusal(session, movement.act(), movement.where(), share).stream()).toList());
+        return reads.confirmed(
+                self,
+                session -> movement.shares().stream()
+                        .flatMap(share ->
+                                authorisations.refusal(session, movement.act(), movement.where(), share).stream())
+                        .toList());
     }
 }

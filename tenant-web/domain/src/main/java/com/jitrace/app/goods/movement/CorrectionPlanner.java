@@ -39,7 +39,12 @@ class CorrectionPlanner {
     private final CodeLookup codeLookup;
 
     @Inject
-    CorrectionPlanner(Databases databases, Organisations organisations, Outbox outbox, Recording recording, CodeLookup codeLookup) {
+    CorrectionPlanner(
+            Databases databases,
+            Organisations organisations,
+            Outbox outbox,
+            Recording recording,
+            CodeLookup codeLookup) {
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
@@ -47,7 +52,7 @@ class CorrectionPlanner {
         this.codeLookup = codeLookup;
     }
 
-MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
+    MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
         OrganisationId self = who.organisation();
         Optional<Outbox.Certified> found = databases.of(self, session -> outbox.certified(session, submission));
         if (found.isEmpty()) {
@@ -65,7 +70,7 @@ MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) 
                 .map(s -> share(self, party.get(), ((Movement) s).goods()))
                 .toList();
         return new MovementPlan.Ready(session -> {
-List<BrandShare> one = List.of(merged(shares));
+            List<BrandShare> one = List.of(merged(shares));
             return recording.write(
                     session,
                     who,
@@ -111,5 +116,4 @@ List<BrandShare> one = List.of(merged(shares));
                 products,
                 shares.stream().mapToInt(BrandShare::count).sum());
     }
-
 }

@@ -39,28 +39,32 @@ public class CustodyRule implements MovementRule {
         this.labels = labels;
     }
 
-@Override
-public Stage stage() {
-return Stage.CUSTODY;
-}
+    @Override
+    public Stage stage() {
+        return Stage.CUSTODY;
+    }
 
-@Override
-public List<Refusal> refusals(OrganisationId self, Movement movement) {
-return BlockedGoods.refusals(reads.confirmed(self, session -> movement.itemByItem() ? piecewise(session, movement) : look(session, movement)));
-}
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        return BlockedGoods.refusals(reads.confirmed(
+                self, session -> movement.itemByItem() ? piecewise(session, movement) : look(session, movement)));
+    }
 
-/** An item that arrives in a unit is not blocked when all items of that unit are named, because the unit is then received as a whole. */
-private List<BlockedGoods> piecewise(Session session, Movement movement) {
-List<BlockedGoods> all = new ArrayList<>(eachItem(session, movement));
-if (all.removeIf(one -> one.why() == BlockReason.COMES_PACKED)) {
-look(session, movement).stream().filter(one -> one.why() == BlockReason.COMES_PACKED).forEach(all::add);
-}
-return all;
-}
+    /** An item that arrives in a unit is not blocked when all items of that unit are named, because the unit is then received as a whole. */
+    private List<BlockedGoods> piecewise(Session session, Movement movement) {
+        List<BlockedGoods> all = new ArrayList<>(eachItem(session, movement));
+        if (all.removeIf(one -> one.why() == BlockReason.COMES_PACKED)) {
+            look(session, movement).stream()
+                    .filter(one -> one.why() == BlockReason.COMES_PACKED)
+                    .forEach(all::add);
+        }
+        return all;
+    }
 
     /** The obstacle for packing into an existing unit. */
     public Optional<Refusal> intoUnit(OrganisationId self, BrandShare contents, String unit) {
-        return reads.confirmed(
+        return reads
+                .confirmed(
                         self,
                         session -> reader
                                 .read(session, List.of())
@@ -96,7 +100,8 @@ return all;
                 reader.read(session, share.items())
                         .map(outlook -> new WholeUnits(session, outlook).sort(share.items(), share.own()))
                         .ifPresent(sorted -> sorted.partlySelected().stream()
-                                .map(unit -> BlockedGoods.of(BlockReason.TORN, NamedGoods.unit(label(session, unit)), ""))
+                                .map(unit ->
+                                        BlockedGoods.of(BlockReason.TORN, NamedGoods.unit(label(session, unit)), ""))
                                 .forEach(partlySelected::add));
             }
             return partlySelected;
@@ -104,13 +109,22 @@ return all;
     }
 
     /** The shares of a shipment with each unit in place of its items, also where only some of them are named. */
-List<BrandShare> withWholeUnits(OrganisationId self, List<BrandShare> shares) {
-return databases.of(self, session -> shares.stream().flatMap(share -> reader.read(session, share.items()).map(outlook -> WholeUnits.parts(session, outlook, "ship", share, true)).orElse(List.of(share)).stream()).toList());
-}
+    List<BrandShare> withWholeUnits(OrganisationId self, List<BrandShare> shares) {
+        return databases.of(
+                self,
+                session -> shares.stream()
+                        .flatMap(share -> reader
+                                .read(session, share.items())
+                                .map(outlook -> WholeUnits.parts(session, outlook, "ship", share, true))
+                                .orElse(List.of(share))
+                                .stream())
+                        .toList());
+    }
 
-private List<BlockedGoods> look(Session session, Movement movement) {
-        List<BatchItems> items =
-                movement.shares().stream().flatMap(share -> share.items().stream()).toList();
+    private List<BlockedGoods> look(Session session, Movement movement) {
+        List<BatchItems> items = movement.shares().stream()
+                .flatMap(share -> share.items().stream())
+                .toList();
         List<BlockedGoods> all = new ArrayList<>();
         reader.read(session, items).ifPresent(outlook -> {
             for (BrandShare share : movement.shares()) {
@@ -121,7 +135,8 @@ private List<BlockedGoods> look(Session session, Movement movement) {
                 }
                 for (BrandShare part : WholeUnits.parts(session, outlook, movement.act(), share, false)) {
                     if (part.goods() instanceof Goods.OfUnit unit) {
-                        rules.unit(movement.act(), unit.unit(), movement.around()).ifPresent(all::add);
+                        rules.unit(movement.act(), unit.unit(), movement.around())
+                                .ifPresent(all::add);
                     } else {
                         all.addAll(rules.items(movement.act(), part.items(), movement.around()));
                     }

@@ -28,7 +28,8 @@ class GateRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-boolean gated = movement.act().equals("receive") && databases.of(self, session -> recording.isForGate(session, movement.act(), movement.shares()));
-return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
+        boolean gated = movement.act().equals("receive")
+                && databases.of(self, session -> recording.isForGate(session, movement.act(), movement.shares()));
+        return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
     }
 }

@@ -26,10 +26,10 @@ import org.hibernate.Session;
 /** Plans releases, receipts, sales and returns. */
 @ApplicationScoped
 class ItemPlanner {
-private static final String RELEASE = "release";
-private static final String RECEIVE = "receive";
-/** The clock of a till may be fast. */
-private static final long TILL_AHEAD_MILLIS_MAX = 300_000;
+    private static final String RELEASE = "release";
+    private static final String RECEIVE = "receive";
+    /** The clock of a till may be fast. */
+    private static final long TILL_AHEAD_MILLIS_MAX = 300_000;
 
     private final SelectionResolver resolver;
     private final MovementRules rules;
@@ -46,65 +46,103 @@ private static final long TILL_AHEAD_MILLIS_MAX = 300_000;
         this.clock = clock;
     }
 
-MovementPlan release(SignedIn who, ReleaseGoods command) {
-Recording.Event event = recording.now(RELEASE, command.where());
-if (command.lot().isEmpty()) {
-return plan(who, resolver.inPortions(who.organisation(), command.goods()), event, ItemPlanner::withoutLot);
-}
-String lot = command.lot().get();
-ResolvedSelection goods = resolver.resolve(who.organisation(), command.goods());
-if (!goods.refusals().isEmpty()) { return new MovementPlan.Refused(goods.refusals()); }
-if (lot.isBlank() || lot.trim().length() > Lots.LABEL_CHARACTERS_MAX) { return MovementPlan.refused(lot, "capture.lot-form"); }
-if (goods.shares().stream().anyMatch(share -> share.products().size() != 1)) { return MovementPlan.refused(lot, "capture.lot-one-product"); }
-return MovementPlan.unless(refusals(who, event, goods), session -> recording.write(session, who, event, goods.shares(), (share, details) -> withLot(session, lot.trim(), share, details)));
-}
+    MovementPlan release(SignedIn who, ReleaseGoods command) {
+        Recording.Event event = recording.now(RELEASE, command.where());
+        if (command.lot().isEmpty()) {
+            return plan(who, resolver.inPortions(who.organisation(), command.goods()), event, ItemPlanner::withoutLot);
+        }
+        String lot = command.lot().get();
+        ResolvedSelection goods = resolver.resolve(who.organisation(), command.goods());
+        if (!goods.refusals().isEmpty()) {
+            return new MovementPlan.Refused(goods.refusals());
+        }
+        if (lot.isBlank() || lot.trim().length() > Lots.LABEL_CHARACTERS_MAX) {
+            return MovementPlan.refused(lot, "capture.lot-form");
+        }
+        if (goods.shares().stream().anyMatch(share -> share.products().size() != 1)) {
+            return MovementPlan.refused(lot, "capture.lot-one-product");
+        }
+        return MovementPlan.unless(
+                refusals(who, event, goods),
+                session -> recording.write(
+                        session,
+                        who,
+                        event,
+                        goods.shares(),
+                        (share, details) -> withLot(session, lot.trim(), share, details)));
+    }
 
-MovementPlan release(SignedIn who, ReleaseRange command) {
-Recording.Event event = recording.now(RELEASE, command.where());
-Selection.Range all = command.items();
-List<BrandShare> shares = new ArrayList<>();
-int first = all.first();
-do {
-int last = (int) Math.min(all.last(), (long) first + Limits.ENTRY_ITEMS_MAX - 1);
-ResolvedSelection part = resolver.resolve(who.organisation(), new Selection.Range(all.ref(), first, last));
-List<Refusal> refusals = refusals(who, event, part);
-if (!refusals.isEmpty()) { return new MovementPlan.Refused(refusals); }
-shares.addAll(part.shares());
-first = last + 1;
-} while (first <= all.last());
-return new MovementPlan.Ready(session -> recording.write(session, who, event, shares, ItemPlanner::withoutLot));
-}
+    MovementPlan release(SignedIn who, ReleaseRange command) {
+        Recording.Event event = recording.now(RELEASE, command.where());
+        Selection.Range all = command.items();
+        List<BrandShare> shares = new ArrayList<>();
+        int first = all.first();
+        do {
+            int last = (int) Math.min(all.last(), (long) first + Limits.ENTRY_ITEMS_MAX - 1);
+            ResolvedSelection part = resolver.resolve(who.organisation(), new Selection.Range(all.ref(), first, last));
+            List<Refusal> refusals = refusals(who, event, part);
+            if (!refusals.isEmpty()) {
+                return new MovementPlan.Refused(refusals);
+            }
+            shares.addAll(part.shares());
+            first = last + 1;
+        } while (first <= all.last());
+        return new MovementPlan.Ready(session -> recording.write(session, who, event, shares, ItemPlanner::withoutLot));
+    }
 
-static List<Statement> withoutLot(BrandShare share, Details details) { return List.of(new Release(share.goods(), Optional.empty(), details)); }
+    static List<Statement> withoutLot(BrandShare share, Details details) {
+        return List.of(new Release(share.goods(), Optional.empty(), details));
+    }
 
-private List<Statement> withLot(Session session, String label, BrandShare share, Details details) {
-Lots.Named lot = lots.named(session, share.products().iterator().next(), label);
-Release release = new Release(share.goods(), Optional.of(lot.id()), details);
-return lot.opening().isPresent() ? List.of(lot.opening().get(), release) : List.of(release);
-}
+    private List<Statement> withLot(Session session, String label, BrandShare share, Details details) {
+        Lots.Named lot = lots.named(session, share.products().iterator().next(), label);
+        Release release = new Release(share.goods(), Optional.of(lot.id()), details);
+        return lot.opening().isPresent() ? List.of(lot.opening().get(), release) : List.of(release);
+    }
 
-MovementPlan receive(SignedIn who, ReceiveGoods command) {
-return plan(who, resolver.inPortions(who.organisation(), command.goods()), recording.now(RECEIVE, command.where()), (share, details) -> List.of(new Receive(share.goods(), details)));
-}
+    MovementPlan receive(SignedIn who, ReceiveGoods command) {
+        return plan(
+                who,
+                resolver.inPortions(who.organisation(), command.goods()),
+                recording.now(RECEIVE, command.where()),
+                (share, details) -> List.of(new Receive(share.goods(), details)));
+    }
 
-MovementPlan sell(SignedIn who, SellGoods command) {
-long now = clock.millis();
-long at = command.at().orElse(now);
-if (at > now + TILL_AHEAD_MILLIS_MAX || !EventTime.isRecent(Math.min(at, now), now)) { return MovementPlan.refused("at", "capture.time-window"); }
-return plan(who, resolver.asItems(who.organisation(), command.goods()), new Recording.Event("sell", Optional.of(command.where()), Math.min(at, now)), (share, details) -> List.of(new Sell(share.goods(), details)));
-}
+    MovementPlan sell(SignedIn who, SellGoods command) {
+        long now = clock.millis();
+        long at = command.at().orElse(now);
+        if (at > now + TILL_AHEAD_MILLIS_MAX || !EventTime.isRecent(Math.min(at, now), now)) {
+            return MovementPlan.refused("at", "capture.time-window");
+        }
+        return plan(
+                who,
+                resolver.asItems(who.organisation(), command.goods()),
+                new Recording.Event("sell", Optional.of(command.where()), Math.min(at, now)),
+                (share, details) -> List.of(new Sell(share.goods(), details)));
+    }
 
-MovementPlan takeBack(SignedIn who, ReturnGoods command) {
-return plan(who, resolver.inPortions(who.organisation(), command.goods()), recording.now("return", command.where()), (share, details) -> List.of(new Return(share.goods(), details)));
-}
+    MovementPlan takeBack(SignedIn who, ReturnGoods command) {
+        return plan(
+                who,
+                resolver.inPortions(who.organisation(), command.goods()),
+                recording.now("return", command.where()),
+                (share, details) -> List.of(new Return(share.goods(), details)));
+    }
 
-private MovementPlan plan(SignedIn who, ResolvedSelection goods, Recording.Event event, Recording.StatementFactory statements) {
-return MovementPlan.unless(refusals(who, event, goods), session -> recording.write(session, who, event, goods.shares(), statements));
-}
+    private MovementPlan plan(
+            SignedIn who, ResolvedSelection goods, Recording.Event event, Recording.StatementFactory statements) {
+        return MovementPlan.unless(
+                refusals(who, event, goods),
+                session -> recording.write(session, who, event, goods.shares(), statements));
+    }
 
-private List<Refusal> refusals(SignedIn who, Recording.Event event, ResolvedSelection goods) {
-if (!goods.refusals().isEmpty()) { return goods.refusals(); }
-if (!event.name().equals(RECEIVE) && !BrandShare.unitsOf(goods.shares()).isEmpty()) { return List.of(new Refusal("", "capture.no-unit")); }
-return rules.firstRefusals(who.organisation(), Movement.of(event.name(), event.where(), goods.shares()));
-}
+    private List<Refusal> refusals(SignedIn who, Recording.Event event, ResolvedSelection goods) {
+        if (!goods.refusals().isEmpty()) {
+            return goods.refusals();
+        }
+        if (!event.name().equals(RECEIVE) && !BrandShare.unitsOf(goods.shares()).isEmpty()) {
+            return List.of(new Refusal("", "capture.no-unit"));
+        }
+        return rules.firstRefusals(who.organisation(), Movement.of(event.name(), event.where(), goods.shares()));
+    }
 }

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param around the existing unit into which goods are packed or out of which they are taken, or ""
  * @param itemByItem whether refusals must name items even where these fill a case, as for the rows of a file
  */
-public record Movement(String act, Optional<PlaceInput> where, List<BrandShare> shares, String around, boolean itemByItem) {
+public record Movement(
+        String act, Optional<PlaceInput> where, List<BrandShare> shares, String around, boolean itemByItem) {
     public Movement {
         shares = List.copyOf(shares);
     }

@@ -8,12 +8,16 @@ import org.hibernate.Session;
 
 /** A checked command. */
 sealed interface MovementPlan {
-/** @param write writes the decision in the given transaction of the organisation; it is repeated when that loses a race */
-record Ready(Function<Session, Recorded> write) implements MovementPlan {}
+    /** @param write writes the decision in the given transaction of the organisation; it is repeated when that loses a race */
+    record Ready(Function<Session, Recorded> write) implements MovementPlan {}
 
-record Refused(List<Refusal> refusals) implements MovementPlan {}
+    record Refused(List<Refusal> refusals) implements MovementPlan {}
 
-static MovementPlan refused(String subject, String code) { return new Refused(List.of(new Refusal(subject, code))); }
+    static MovementPlan refused(String subject, String code) {
+        return new Refused(List.of(new Refusal(subject, code)));
+    }
 
-static MovementPlan unless(List<Refusal> refusals, Function<Session, Recorded> write) { return refusals.isEmpty() ? new Ready(write) : new Refused(refusals); }
+    static MovementPlan unless(List<Refusal> refusals, Function<Session, Recorded> write) {
+        return refusals.isEmpty() ? new Ready(write) : new Refused(refusals);
+    }
 }

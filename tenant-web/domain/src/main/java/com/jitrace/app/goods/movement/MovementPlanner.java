@@ -10,9 +10,10 @@ import java.util.List;
 /** Checks that the user has a role for a command, and finds its plan. */
 @ApplicationScoped
 class MovementPlanner {
-private static final List<Role> BRANDS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER);
-private static final List<Role> TRADERS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
-private static final List<Role> TRADERS_AND_SUPPLIERS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
+    private static final List<Role> BRANDS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+    private static final List<Role> TRADERS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
+    private static final List<Role> TRADERS_AND_SUPPLIERS =
+            List.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
 
     private final ItemPlanner items;
     private final ShipmentPlanner shipments;
@@ -20,41 +21,44 @@ private static final List<Role> TRADERS_AND_SUPPLIERS = List.of(Role.BRAND_ADMIN
     private final CorrectionPlanner corrections;
 
     @Inject
-    MovementPlanner(ItemPlanner items, ShipmentPlanner shipments, PackingPlanner packings, CorrectionPlanner corrections) {
+    MovementPlanner(
+            ItemPlanner items, ShipmentPlanner shipments, PackingPlanner packings, CorrectionPlanner corrections) {
         this.items = items;
         this.shipments = shipments;
         this.packings = packings;
         this.corrections = corrections;
     }
 
-MovementPlan plan(SignedIn who, MovementCommand command) {
-if (roles(command).stream().noneMatch(who::has)) { throw new NotAllowed("your role does not allow this"); }
-return switch (command) {
-case ReleaseGoods release -> items.release(who, release);
-case ReleaseRange release -> items.release(who, release);
-case ShipGoods ship -> shipments.ship(who, ship);
-case ReceiveGoods receive -> items.receive(who, receive);
-case SellGoods sell -> items.sell(who, sell);
-case ReturnGoods back -> items.takeBack(who, back);
-case PackGoods pack -> packings.pack(who, pack, false);
-case ReleaseAndPackGoods both -> packings.pack(who, both.packing(), true);
-case UnpackGoods unpack -> packings.unpack(who, unpack);
-case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
-};
-}
+    MovementPlan plan(SignedIn who, MovementCommand command) {
+        if (roles(command).stream().noneMatch(who::has)) {
+            throw new NotAllowed("your role does not allow this");
+        }
+        return switch (command) {
+            case ReleaseGoods release -> items.release(who, release);
+            case ReleaseRange release -> items.release(who, release);
+            case ShipGoods ship -> shipments.ship(who, ship);
+            case ReceiveGoods receive -> items.receive(who, receive);
+            case SellGoods sell -> items.sell(who, sell);
+            case ReturnGoods back -> items.takeBack(who, back);
+            case PackGoods pack -> packings.pack(who, pack, false);
+            case ReleaseAndPackGoods both -> packings.pack(who, both.packing(), true);
+            case UnpackGoods unpack -> packings.unpack(who, unpack);
+            case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
+        };
+    }
 
-private static List<Role> roles(MovementCommand command) {
-return switch (command) {
-case ReleaseGoods release -> BRANDS;
-case ReleaseRange release -> BRANDS;
-case ReleaseAndPackGoods both -> BRANDS;
-case SellGoods sell -> TRADERS;
-case ReturnGoods back -> TRADERS;
-case UnpackGoods unpack -> TRADERS;
-case CorrectRecord correct -> TRADERS;
-case ShipGoods ship -> TRADERS_AND_SUPPLIERS;
-case ReceiveGoods receive -> TRADERS_AND_SUPPLIERS;
-case PackGoods pack -> TRADERS_AND_SUPPLIERS;
-};
-}
+    private static List<Role> roles(MovementCommand command) {
+        return switch (command) {
+            case ReleaseGoods release -> BRANDS;
+            case ReleaseRange release -> BRANDS;
+            case ReleaseAndPackGoods both -> BRANDS;
+            case SellGoods sell -> TRADERS;
+            case ReturnGoods back -> TRADERS;
+            case UnpackGoods unpack -> TRADERS;
+            case CorrectRecord correct -> TRADERS;
+            case ShipGoods ship -> TRADERS_AND_SUPPLIERS;
+            case ReceiveGoods receive -> TRADERS_AND_SUPPLIERS;
+            case PackGoods pack -> TRADERS_AND_SUPPLIERS;
+        };
+    }
 }

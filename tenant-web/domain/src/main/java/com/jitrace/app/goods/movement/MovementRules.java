@@ -15,12 +15,14 @@ import java.util.function.Predicate;
 public class MovementRules {
     private static final int REFUSALS_MAX = 100;
 
-private final List<MovementRule> rules;
+    private final List<MovementRule> rules;
 
     @Inject
     MovementRules(@Any Instance<MovementRule> found) {
         // by name, so that the order of refusals does not depend on the container
-        this.rules = found.stream().sorted(Comparator.comparing(rule -> rule.getClass().getSimpleName())).toList();
+        this.rules = found.stream()
+                .sorted(Comparator.comparing(rule -> rule.getClass().getSimpleName()))
+                .toList();
     }
 
     /** The refusals of the first stage that has any; empty when the movement can be recorded. */
@@ -29,11 +31,11 @@ private final List<MovementRule> rules;
     }
 
     /** The same, but no more than one answer shows. */
-public List<Refusal> firstRefusals(OrganisationId self, Movement movement) {
-return refusals(self, movement).stream().limit(REFUSALS_MAX).toList();
-}
+    public List<Refusal> firstRefusals(OrganisationId self, Movement movement) {
+        return refusals(self, movement).stream().limit(REFUSALS_MAX).toList();
+    }
 
-/** @param mended refusals that an earlier step of the same decision removes */
+    /** @param mended refusals that an earlier step of the same decision removes */
     List<Refusal> refusals(OrganisationId self, Movement movement, Predicate<Refusal> mended) {
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             List<Refusal> refusals = rules.stream()

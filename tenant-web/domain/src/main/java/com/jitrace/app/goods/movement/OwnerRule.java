@@ -20,6 +20,8 @@ class OwnerRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-return movement.act().equals("return") ? BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares()))) : List.of();
+        return movement.act().equals("return")
+                ? BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares())))
+                : List.of();
     }
 }

@@ -10,4 +10,5 @@ import java.util.Optional;
  * @param unit id or known SSCC of an existing unit; empty for a new one
  * @param sscc the number on a new unit's label, if it has one; only its commitment reaches the chain
  */
-public record PackGoods(Selection contents, Optional<String> unit, Optional<String> sscc, Optional<PlaceInput> where) implements MovementCommand {}
+public record PackGoods(Selection contents, Optional<String> unit, Optional<String> sscc, Optional<PlaceInput> where)
+        implements MovementCommand {}

@@ -34,7 +34,8 @@ class PackingEntries {
     private final RandomGenerator chance;
 
     @Inject
-    PackingEntries(Recording recording, ExpectedGoodsReader reader, UnitLabels labels, Outbox outbox, RandomGenerator chance) {
+    PackingEntries(
+            Recording recording, ExpectedGoodsReader reader, UnitLabels labels, Outbox outbox, RandomGenerator chance) {
         this.recording = recording;
         this.reader = reader;
         this.labels = labels;
@@ -42,10 +43,10 @@ class PackingEntries {
         this.chance = chance;
     }
 
-/** Releases items in the transaction that packs them. */
-void release(Session session, SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
-recording.write(session, who, recording.now("release", where), items, ItemPlanner::withoutLot);
-}
+    /** Releases items in the transaction that packs them. */
+    void release(Session session, SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
+        recording.write(session, who, recording.now("release", where), items, ItemPlanner::withoutLot);
+    }
 
     Recorded write(Session session, SignedIn who, Movement step, Optional<Sscc> label) {
         List<BrandShare> parts = step.shares().stream()
@@ -58,7 +59,8 @@ recording.write(session, who, recording.now("release", where), items, ItemPlanne
         String unit = step.around().isEmpty() ? OrganisationId.random(chance).value() : step.around();
         Packing.Contents contents = contents(parts);
         if (contents.units().contains(unit)) {
-            return new Recorded.NotRecorded(List.of(new Refusal(labels.sscc(session, unit).orElse(unit), "capture.in-itself")));
+            return new Recorded.NotRecorded(
+                    List.of(new Refusal(labels.sscc(session, unit).orElse(unit), "capture.in-itself")));
         }
         label.ifPresent(sscc -> labels.keep(session, unit, sscc));
         Optional<String> commitment =
@@ -73,11 +75,16 @@ recording.write(session, who, recording.now("release", where), items, ItemPlanne
                         unit,
                         contents,
                         commitment.map(details::withDoc).orElse(details))));
-return switch (recorded) {
-case Recorded.Waiting waiting -> new Recorded.Waiting(waiting.outboxIds(), waiting.items(), Optional.of(new Recorded.Unit(unit, labels.sscc(session, unit).orElse(unit))));
-case Recorded.NotRecorded refused -> refused;
-};
-}
+        return switch (recorded) {
+            case Recorded.Waiting waiting ->
+                new Recorded.Waiting(
+                        waiting.outboxIds(),
+                        waiting.items(),
+                        Optional.of(new Recorded.Unit(
+                                unit, labels.sscc(session, unit).orElse(unit))));
+            case Recorded.NotRecorded refused -> refused;
+        };
+    }
 
     private static Packing.Contents contents(List<BrandShare> parts) {
         return new Packing.Contents(
@@ -87,5 +94,4 @@ case Recorded.NotRecorded refused -> refused;
     private static Packing packing(String act, String unit, Packing.Contents contents, Details details) {
         return act.equals("pack") ? new Pack(unit, contents, details) : new Unpack(unit, contents, details);
     }
-
 }

@@ -37,7 +37,12 @@ class PackingPlanner {
     private final PackingEntries entries;
 
     @Inject
-    PackingPlanner(Databases databases, SelectionResolver resolver, UnitLabels labels, MovementRules rules, PackingEntries entries) {
+    PackingPlanner(
+            Databases databases,
+            SelectionResolver resolver,
+            UnitLabels labels,
+            MovementRules rules,
+            PackingEntries entries) {
         this.databases = databases;
         this.resolver = resolver;
         this.labels = labels;
@@ -45,14 +50,19 @@ class PackingPlanner {
         this.entries = entries;
     }
 
-/** @param release whether items that are not released yet are released first */
-MovementPlan pack(SignedIn who, PackGoods command, boolean release) {
-return plan(who, command.contents(), new Target(PACK, command.unit(), command.sscc(), release), command.where());
-}
+    /** @param release whether items that are not released yet are released first */
+    MovementPlan pack(SignedIn who, PackGoods command, boolean release) {
+        return plan(
+                who, command.contents(), new Target(PACK, command.unit(), command.sscc(), release), command.where());
+    }
 
-MovementPlan unpack(SignedIn who, UnpackGoods command) {
-return plan(who, command.contents(), new Target("unpack", Optional.of(command.unit()), Optional.empty(), false), command.where());
-}
+    MovementPlan unpack(SignedIn who, UnpackGoods command) {
+        return plan(
+                who,
+                command.contents(),
+                new Target("unpack", Optional.of(command.unit()), Optional.empty(), false),
+                command.where());
+    }
 
     /** The act and its unit. */
     private record Target(String act, Optional<String> unit, Optional<String> sscc, boolean release) {}
@@ -76,7 +86,8 @@ return plan(who, command.contents(), new Target("unpack", Optional.of(command.un
         Optional<String> known = target.unit().flatMap(name -> resolver.unit(who.organisation(), name));
         if (target.unit().isPresent() && known.isEmpty()) {
             String named = target.unit().get();
-            return MovementPlan.refused(named, Sscc.isMeant(named) && Sscc.read(named).isEmpty() ? code(named) : "capture.unknown-unit");
+            return MovementPlan.refused(
+                    named, Sscc.isMeant(named) && Sscc.read(named).isEmpty() ? code(named) : "capture.unknown-unit");
         }
         Movement step = new Movement(target.act(), where, resolved.shares(), known.orElse(""), false);
         List<BrandShare> unreleased = target.release() ? unreleased(who, step) : List.of();
@@ -86,21 +97,24 @@ return plan(who, command.contents(), new Target("unpack", Optional.of(command.un
         if (refusals.isEmpty() && known.isEmpty() && label.isPresent() && isInUse(who, label.get())) {
             return MovementPlan.refused(label.get().value(), "capture.sscc-in-use");
         }
-return MovementPlan.unless(refusals, session -> {
-if (!unreleased.isEmpty()) { entries.release(session, who, where, unreleased); }
-return entries.write(session, who, step, label);
-});
-}
+        return MovementPlan.unless(refusals, session -> {
+            if (!unreleased.isEmpty()) {
+                entries.release(session, who, where, unreleased);
+            }
+            return entries.write(session, who, step, label);
+        });
+    }
 
-private List<Refusal> refusalsWithRelease(OrganisationId self, Movement packing, List<BrandShare> unreleased) {
-List<Refusal> refusals = rules.firstRefusals(self, Movement.of(RELEASE, packing.where(), unreleased));
-return refusals.isEmpty() ? rules.refusals(self, packing, refusal -> refusal.code().equals(BlockReason.NOT_RELEASED.code())) : refusals;
-}
+    private List<Refusal> refusalsWithRelease(OrganisationId self, Movement packing, List<BrandShare> unreleased) {
+        List<Refusal> refusals = rules.firstRefusals(self, Movement.of(RELEASE, packing.where(), unreleased));
+        return refusals.isEmpty()
+                ? rules.refusals(self, packing, refusal -> refusal.code().equals(BlockReason.NOT_RELEASED.code()))
+                : refusals;
+    }
 
-private boolean isInUse(SignedIn who, Sscc label) {
+    private boolean isInUse(SignedIn who, Sscc label) {
         return databases.of(who.organisation(), session -> labels.isRecent(session, label))
-                && resolver
-                        .resolve(who.organisation(), new Selection.OfUnit(label.value()))
+                && resolver.resolve(who.organisation(), new Selection.OfUnit(label.value()))
                         .refusals()
                         .isEmpty();
     }
@@ -111,7 +125,9 @@ private boolean isInUse(SignedIn who, Sscc label) {
 
     /** The items that are not released yet, if that is the only obstacle. */
     private List<BrandShare> unreleased(SignedIn who, Movement step) {
-        List<BlockedGoods> found = rules.refusals(who.organisation(), step).stream().flatMap(refusal -> refusal.blocked().stream()).toList();
+        List<BlockedGoods> found = rules.refusals(who.organisation(), step).stream()
+                .flatMap(refusal -> refusal.blocked().stream())
+                .toList();
         if (found.isEmpty() || found.stream().anyMatch(one -> one.why() != BlockReason.NOT_RELEASED)) {
             return List.of();
         }
@@ -126,5 +142,4 @@ private boolean isInUse(SignedIn who, Sscc label) {
         int count = found.stream().mapToInt(one -> one.goods().count()).sum();
         return List.of(step.shares().get(0).of(new Goods.Loose(items), count));
     }
-
 }

@@ -23,15 +23,20 @@ class RecallRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-if (!movement.act().equals("sell") || recalled(self, movement).isEmpty()) {
-return List.of();
-}
-// the recall may have been lifted, and the brand's read model may not know it yet
-movement.shares().stream().map(share -> share.party().tenant()).distinct().forEach(projector::follow);
-return BlockedGoods.refusals(recalled(self, movement));
+        if (!movement.act().equals("sell") || recalled(self, movement).isEmpty()) {
+            return List.of();
+        }
+        // the recall may have been lifted, and the brand's read model may not know it yet
+        movement.shares().stream()
+                .map(share -> share.party().tenant())
+                .distinct()
+                .forEach(projector::follow);
+        return BlockedGoods.refusals(recalled(self, movement));
     }
 
-private List<BlockedGoods> recalled(OrganisationId self, Movement movement) {
-return movement.shares().stream().flatMap(share -> recalled.among(self, share).stream()).toList();
-}
+    private List<BlockedGoods> recalled(OrganisationId self, Movement movement) {
+        return movement.shares().stream()
+                .flatMap(share -> recalled.among(self, share).stream())
+                .toList();
+    }
 }

@@ -29,20 +29,20 @@ public class RecordingMovements {
         this.user = user;
     }
 
-/** The known reasons against the command; writes nothing. */
-public List<Refusal> check(MovementCommand command) {
-return switch (planner.plan(user.required(), command)) {
-case MovementPlan.Ready ready -> List.of();
-case MovementPlan.Refused refused -> refused.refusals();
-};
-}
+    /** The known reasons against the command; writes nothing. */
+    public List<Refusal> check(MovementCommand command) {
+        return switch (planner.plan(user.required(), command)) {
+            case MovementPlan.Ready ready -> List.of();
+            case MovementPlan.Refused refused -> refused.refusals();
+        };
+    }
 
-/** Checks the command, and writes its decision in one transaction of the organisation's database. */
-public Recorded record(MovementCommand command) {
-SignedIn who = user.required();
-return switch (planner.plan(who, command)) {
-case MovementPlan.Ready ready -> databases.of(who.organisation(), ready.write());
-case MovementPlan.Refused refused -> new Recorded.NotRecorded(refused.refusals());
-};
-}
+    /** Checks the command, and writes its decision in one transaction of the organisation's database. */
+    public Recorded record(MovementCommand command) {
+        SignedIn who = user.required();
+        return switch (planner.plan(who, command)) {
+            case MovementPlan.Ready ready -> databases.of(who.organisation(), ready.write());
+            case MovementPlan.Refused refused -> new Recorded.NotRecorded(refused.refusals());
+        };
+    }
 }

@@ -9,8 +9,13 @@ import java.util.Optional;
  *
  * @param lot the printed label of their production lot, up to 40 characters
  */
-public record ReleaseGoods(Selection goods, Optional<String> lot, Optional<PlaceInput> where) implements MovementCommand {
-public ReleaseGoods(Selection goods, Optional<PlaceInput> where) { this(goods, Optional.empty(), where); }
+public record ReleaseGoods(Selection goods, Optional<String> lot, Optional<PlaceInput> where)
+        implements MovementCommand {
+    public ReleaseGoods(Selection goods, Optional<PlaceInput> where) {
+        this(goods, Optional.empty(), where);
+    }
 
-public ReleaseGoods(Selection goods, String lot, Optional<PlaceInput> where) { this(goods, Optional.of(lot), where); }
+    public ReleaseGoods(Selection goods, String lot, Optional<PlaceInput> where) {
+        this(goods, Optional.of(lot), where);
+    }
 }

@@ -10,5 +10,7 @@ import java.util.Optional;
  * @param at the time of an earlier sale, in milliseconds since 1970
  */
 public record SellGoods(Selection goods, PlaceInput where, Optional<Long> at) implements MovementCommand {
-public SellGoods(Selection goods, PlaceInput where) { this(goods, where, Optional.empty()); }
+    public SellGoods(Selection goods, PlaceInput where) {
+        this(goods, where, Optional.empty());
+    }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 /** Plans shipments. */
 @ApplicationScoped
 class ShipmentPlanner {
-private static final String SHIP = "ship";
+    private static final String SHIP = "ship";
 
     private final SelectionResolver resolver;
     private final MovementRules rules;
@@ -26,7 +26,12 @@ private static final String SHIP = "ship";
     private final Recording recording;
 
     @Inject
-    ShipmentPlanner(SelectionResolver resolver, MovementRules rules, CustodyRule custody, Partners partners, Recording recording) {
+    ShipmentPlanner(
+            SelectionResolver resolver,
+            MovementRules rules,
+            CustodyRule custody,
+            Partners partners,
+            Recording recording) {
         this.resolver = resolver;
         this.rules = rules;
         this.custody = custody;
@@ -34,26 +39,47 @@ private static final String SHIP = "ship";
         this.recording = recording;
     }
 
-MovementPlan ship(SignedIn who, ShipGoods command) {
-if (!command.toParty().matches("[0-9a-f]{32}")) { return MovementPlan.refused("", "capture.unknown-addressee"); }
-OrganisationId self = who.organisation();
-ResolvedSelection goods = resolver.inPortions(self, command.goods());
-List<Refusal> refusals = goods.refusals().isEmpty() ? refusals(self, command, goods.shares()) : goods.refusals();
-if (!refusals.isEmpty()) { return new MovementPlan.Refused(refusals); }
-return switch (command.partialCase()) {
-case PIECES -> plan(who, command, goods.shares(), List.of());
-case ASK -> plan(who, command, goods.shares(), BlockedGoods.refusals(custody.partlySelected(self, goods.shares())));
-case WHOLE -> {
-List<BrandShare> whole = custody.withWholeUnits(self, goods.shares());
-yield plan(who, command, whole, refusals(self, command, whole));
-}
-};
-}
+    MovementPlan ship(SignedIn who, ShipGoods command) {
+        if (!command.toParty().matches("[0-9a-f]{32}")) {
+            return MovementPlan.refused("", "capture.unknown-addressee");
+        }
+        OrganisationId self = who.organisation();
+        ResolvedSelection goods = resolver.inPortions(self, command.goods());
+        List<Refusal> refusals =
+                goods.refusals().isEmpty() ? refusals(self, command, goods.shares()) : goods.refusals();
+        if (!refusals.isEmpty()) {
+            return new MovementPlan.Refused(refusals);
+        }
+        return switch (command.partialCase()) {
+            case PIECES -> plan(who, command, goods.shares(), List.of());
+            case ASK ->
+                plan(who, command, goods.shares(), BlockedGoods.refusals(custody.partlySelected(self, goods.shares())));
+            case WHOLE -> {
+                List<BrandShare> whole = custody.withWholeUnits(self, goods.shares());
+                yield plan(who, command, whole, refusals(self, command, whole));
+            }
+        };
+    }
 
-private List<Refusal> refusals(OrganisationId self, ShipGoods command, List<BrandShare> shares) { return rules.firstRefusals(self, Movement.of(SHIP, command.where(), shares)); }
+    private List<Refusal> refusals(OrganisationId self, ShipGoods command, List<BrandShare> shares) {
+        return rules.firstRefusals(self, Movement.of(SHIP, command.where(), shares));
+    }
 
-private MovementPlan plan(SignedIn who, ShipGoods command, List<BrandShare> shares, List<Refusal> refusals) {
-if (refusals.isEmpty() && !shares.stream().map(BrandShare::party).distinct().allMatch(from -> partners.mayShip(from, command.toParty()))) { return MovementPlan.refused("", "partners.not-for-shipping"); }
-return MovementPlan.unless(refusals, session -> recording.write(session, who, recording.now(SHIP, command.where()), shares, (share, details) -> List.of(new Ship(share.goods(), command.toParty(), details))));
-}
+    private MovementPlan plan(SignedIn who, ShipGoods command, List<BrandShare> shares, List<Refusal> refusals) {
+        if (refusals.isEmpty()
+                && !shares.stream()
+                        .map(BrandShare::party)
+                        .distinct()
+                        .allMatch(from -> partners.mayShip(from, command.toParty()))) {
+            return MovementPlan.refused("", "partners.not-for-shipping");
+        }
+        return MovementPlan.unless(
+                refusals,
+                session -> recording.write(
+                        session,
+                        who,
+                        recording.now(SHIP, command.where()),
+                        shares,
+                        (share, details) -> List.of(new Ship(share.goods(), command.toParty(), details))));
+    }
 }

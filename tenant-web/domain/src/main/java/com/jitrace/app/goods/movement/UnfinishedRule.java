@@ -29,22 +29,24 @@ class UnfinishedRule implements MovementRule {
         this.unfinished = unfinished;
     }
 
-@Override
-public Stage stage() {
-return Stage.CUSTODY;
-}
+    @Override
+    public Stage stage() {
+        return Stage.CUSTODY;
+    }
 
-@Override
-public List<Refusal> refusals(OrganisationId self, Movement movement) {
-if (!Set.of("ship", "sell").contains(movement.act()) || movement.shares().stream().noneMatch(BrandShare::own)) {
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        if (!Set.of("ship", "sell").contains(movement.act())
+                || movement.shares().stream().noneMatch(BrandShare::own)) {
             return List.of();
         }
         return BlockedGoods.refusals(reads.confirmed(self, session -> among(session, movement)));
-}
+    }
 
-private List<BlockedGoods> among(Session session, Movement movement) {
-Map<String, BitSet> named = new TreeMap<>();
-        for (BrandShare share : movement.shares().stream().filter(BrandShare::own).toList()) {
+    private List<BlockedGoods> among(Session session, Movement movement) {
+        Map<String, BitSet> named = new TreeMap<>();
+        for (BrandShare share :
+                movement.shares().stream().filter(BrandShare::own).toList()) {
             share.items()
                     .forEach(some -> some.ranges()
                             .ranges()

@@ -32,10 +32,10 @@ public record BlockedGoods(BlockReason why, NamedGoods goods, String other, Stri
     }
 
     public static List<Refusal> refusals(List<BlockedGoods> all) {
- return all.stream().map(BlockedGoods::refusal).toList();
-}
+        return all.stream().map(BlockedGoods::refusal).toList();
+    }
 
-public Refusal refusal() {
+    public Refusal refusal() {
         return new Refusal(goods.toString(), why.code(), java.util.Optional.of(this));
     }
 }

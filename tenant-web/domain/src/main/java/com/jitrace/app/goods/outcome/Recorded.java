@@ -11,8 +11,10 @@ public sealed interface Recorded {
      * @param outboxIds rows in the organisation's outbox, at least one for each brand of the items
      * @param unit the unit of a packing or unpacking
      */
-record Waiting(List<Long> outboxIds, int items, Optional<Unit> unit) implements Recorded {
-public Waiting(List<Long> outboxIds, int items) { this(outboxIds, items, Optional.empty()); }
+    record Waiting(List<Long> outboxIds, int items, Optional<Unit> unit) implements Recorded {
+        public Waiting(List<Long> outboxIds, int items) {
+            this(outboxIds, items, Optional.empty());
+        }
 
         public Waiting {
             outboxIds = List.copyOf(outboxIds);
@@ -24,9 +26,9 @@ public Waiting(List<Long> outboxIds, int items) { this(outboxIds, items, Optiona
      *
      * @param label the number on its label, or its id when it has none
      */
-record Unit(String id, String label) {}
+    record Unit(String id, String label) {}
 
-/** Nothing was recorded. */
+    /** Nothing was recorded. */
     record NotRecorded(List<Refusal> refusals) implements Recorded {
         public NotRecorded {
             refusals = List.copyOf(refusals);

@@ -74,9 +74,9 @@ public class PackingIntoCases {
                 return new Stopped(not.refusals());
             }
             if (!line.lot().isBlank()) {
-                return new Stopped(Stream.concat(
-                                not.refusals().stream(), Stream.of(new Refusal("", "cases.lot-too-late")))
-                        .toList());
+                return new Stopped(
+                        Stream.concat(not.refusals().stream(), Stream.of(new Refusal("", "cases.lot-too-late")))
+                                .toList());
             }
         }
         return filling.fill(user.required(), line, where);

@@ -125,8 +125,7 @@ public class AssemblyRecorder {
         List<Code> codes = new ArrayList<>();
         for (String text : parts) {
             LabelText.code(text)
-                    .ifPresentOrElse(
-                            codes::add, () -> refusals.add(new Refusal(text.trim(), "capture.mistyped")));
+                    .ifPresentOrElse(codes::add, () -> refusals.add(new Refusal(text.trim(), "capture.mistyped")));
         }
         Optional<Code> named = LabelText.code(item);
         if (named.isEmpty()) {
@@ -179,7 +178,8 @@ public class AssemblyRecorder {
         Map<String, Long> inside = new TreeMap<>(known.byProduct());
         // the product of a batch is in the database of its brand, which needs a transaction of its own
         known.byRef()
-                .forEach((ref, pieces) -> codeLookup.locateFirst(ref)
+                .forEach((ref, pieces) -> codeLookup
+                        .locateFirst(ref)
                         .ifPresent(first -> inside.merge(first.productId(), pieces, Long::sum)));
         return inside;
     }

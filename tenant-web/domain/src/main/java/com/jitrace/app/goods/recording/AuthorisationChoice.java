@@ -34,10 +34,14 @@ public class AuthorisationChoice {
         this.clock = clock;
     }
 
-/** The id of the authorisation that fits best; empty when the party never had one. */
-Optional<String> best(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
-return authorisation(model.authorisations(session), share.party().id(), new RequiredScope(act, share.products(), where.map(PlaceInput::region), clock.millis())).map(CertifiedAuthorisation::id);
-}
+    /** The id of the authorisation that fits best; empty when the party never had one. */
+    Optional<String> best(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+        return authorisation(
+                        model.authorisations(session),
+                        share.party().id(),
+                        new RequiredScope(act, share.products(), where.map(PlaceInput::region), clock.millis()))
+                .map(CertifiedAuthorisation::id);
+    }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
     public Optional<Refusal> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {

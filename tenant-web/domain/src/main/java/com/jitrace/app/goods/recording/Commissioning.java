@@ -81,7 +81,8 @@ public class Commissioning {
     public Optional<UncoveredRegion> uncovered(Session session, Role role, Optional<PlaceInput> where) {
         return role.own()
                 ? Optional.empty()
-                : authorisations.refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
+                : authorisations
+                        .refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
                         .flatMap(Refusal::region);
     }
 

@@ -54,7 +54,12 @@ public class Recording {
     private final Clock clock;
 
     @Inject
-    Recording(Outbox outbox, AuthorisationChoice authorisations, ExpectedGoodsReader reader, GatedParts gated, Clock clock) {
+    Recording(
+            Outbox outbox,
+            AuthorisationChoice authorisations,
+            ExpectedGoodsReader reader,
+            GatedParts gated,
+            Clock clock) {
         this.outbox = outbox;
         this.authorisations = authorisations;
         this.reader = reader;
@@ -106,7 +111,8 @@ public class Recording {
     }
 
     /** Adds an act with these goods; returns the key of a text when it is refused. */
-    public Optional<String> add(Session session, Entries entries, Event act, List<BrandShare> shares, StatementFactory factory) {
+    public Optional<String> add(
+            Session session, Entries entries, Event act, List<BrandShare> shares, StatementFactory factory) {
         if (isForGate(session, act.name(), shares)) {
             return Optional.of(GatedParts.ONLY_AT_GATE);
         }
@@ -180,7 +186,7 @@ public class Recording {
         if (share.own()) {
             return Optional.of(details);
         }
-return authorisations.best(session, act.name(), act.where(), share).map(details::withAuth);
+        return authorisations.best(session, act.name(), act.where(), share).map(details::withAuth);
     }
 
     private Place place(Session session, PlaceInput where, long at) {
@@ -192,5 +198,4 @@ return authorisations.best(session, act.name(), act.where(), share).map(details:
                 .toString();
         return new Place(coarse.country(), coarse.region(), Optional.of(outbox.commit(session, where.content(day))));
     }
-
 }

@@ -112,7 +112,8 @@ public final class SelectedItems {
             return;
         }
         for (BatchItems some : items) {
-            visibleCodes.locateFirst(self, some.batch())
+            visibleCodes
+                    .locateFirst(self, some.batch())
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
                             () -> refusals.add(new Refusal(some.batch(), "capture.unknown-batch")));

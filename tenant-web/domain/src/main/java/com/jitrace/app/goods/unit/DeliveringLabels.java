@@ -27,7 +27,9 @@ public class DeliveringLabels implements PreSubmitDelivery {
         Map<String, List<String>> unitsByAddressee = new LinkedHashMap<>();
         for (Statement statement : statements) {
             if (statement instanceof Ship ship && ship.goods() instanceof Goods.OfUnit unit) {
-                unitsByAddressee.computeIfAbsent(ship.to(), to -> new ArrayList<>()).add(unit.unit());
+                unitsByAddressee
+                        .computeIfAbsent(ship.to(), to -> new ArrayList<>())
+                        .add(unit.unit());
             }
         }
         unitsByAddressee.forEach((to, units) -> labels.copy(from, units, to));

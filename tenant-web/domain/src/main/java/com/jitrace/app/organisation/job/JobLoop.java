@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;

@@ -53,10 +53,8 @@ public class CheckingItems {
             List<Refusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
                             bench.parts().stream()
-                                    .flatMap(
-                                            item -> fault(session, item)
-                                                    .map(code -> new Refusal(item.code(), code))
-                                                    .stream()))
+                                    .flatMap(item ->
+                                            fault(session, item).map(code -> new Refusal(item.code(), code)).stream()))
                     .toList();
             if (refusals.isEmpty()) {
                 bench.parts()

@@ -37,8 +37,9 @@ class ClaimingItemsTest {
     @Test
     void aClaimGivesTheSamePublicLineAsAShopsSale() {
         TestOwner inAShop = TestOwner.buyer();
-        TestChannel.certified(BAGS.asBrand(
-                () -> APPLICATION.the(RecordingMovements.class).record(new SellGoods(only(inAShop), new PlaceInput("DE-HH", "Hamburg")))));
+        TestChannel.certified(BAGS.asBrand(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new SellGoods(only(inAShop), new PlaceInput("DE-HH", "Hamburg")))));
         done(inAShop.claim());
         done(buyer.claim());
 
@@ -51,14 +52,17 @@ class ClaimingItemsTest {
                         .verdict()
                         .state())
                 .isEqualTo(State.SOLD);
-        assertThat(BAGS.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new SellGoods(only(buyer), TestChannel.LYON))))
+        assertThat(BAGS.asBrand(() ->
+                        APPLICATION.the(RecordingMovements.class).record(new SellGoods(only(buyer), TestChannel.LYON))))
                 .isInstanceOf(Recorded.NotRecorded.class);
     }
 
     @Test
     void aShopIsToldAtOnceThatAnOwnedItemCannotBeTakenBack() {
         done(buyer.claim());
-        assertThat(BAGS.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new ReturnGoods(only(buyer), Optional.empty()))))
+        assertThat(BAGS.asBrand(() -> APPLICATION
+                        .the(RecordingMovements.class)
+                        .record(new ReturnGoods(only(buyer), Optional.empty()))))
                 .isInstanceOfSatisfying(
                         Recorded.NotRecorded.class,
                         not -> assertThat(not.refusals())

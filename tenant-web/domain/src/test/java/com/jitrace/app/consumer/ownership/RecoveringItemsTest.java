@@ -96,8 +96,9 @@ class RecoveringItemsTest {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Wound Up");
         String product = brand.product("Heirloom");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
-        TestChannel.certified(
-                made.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new ReleaseGoods(made.items(0, 0), Optional.empty()))));
+        TestChannel.certified(made.asBrand(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ReleaseGoods(made.items(0, 0), Optional.empty()))));
         TestOwner heir = TestOwner.of(made.code(0));
         done(heir.another().claim());
         done(recovering.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 18"));

@@ -2,8 +2,8 @@ package com.jitrace.app.goods.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;

@@ -67,7 +67,8 @@ class ImportingMovementsTest {
     private static Recorded pack(TestChannel wine, int first, String sscc) {
         return wine.asBrand(() -> APPLICATION
                 .the(RecordingMovements.class)
-                .record(new PackGoods(wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty())));
+                .record(new PackGoods(
+                        wine.items(first, first + 5), Optional.empty(), Optional.of(sscc), Optional.empty())));
     }
 
     @Test
@@ -144,7 +145,8 @@ class ImportingMovementsTest {
                 .map(ImportingMovementsTest::swapped)
                 .findFirst()
                 .orElseThrow();
-        assertThat(wine.asBrand(() -> movements.record(new SellGoods(new Selection.Codes(List.of(swapped)), TestChannel.LYON)))
+        assertThat(wine.asBrand(() -> movements.record(
+                                new SellGoods(new Selection.Codes(List.of(swapped)), TestChannel.LYON)))
                         .toString())
                 .contains("capture.keyboard");
         assertThat(wine.asBrand(() -> read("release", "code\n" + swapped)).faults())
@@ -170,8 +172,8 @@ class ImportingMovementsTest {
                                     now + Duration.ofDays(1).toMillis())));
         }
         APPLICATION.settle();
-        TestChannel.certified(
-                wine.asBrand(() -> movements.record(new ShipGoods(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
+        TestChannel.certified(wine.asBrand(
+                () -> movements.record(new ShipGoods(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
 
         ImportingMovements.DryRun run = north.as(
                 Role.DISTRIBUTOR,

@@ -11,23 +11,28 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecordingMovementsTest {
-private static final RecordingMovements MOVEMENTS = TestApplication.running().the(RecordingMovements.class);
+    private static final RecordingMovements MOVEMENTS =
+            TestApplication.running().the(RecordingMovements.class);
 
-@Test
-void aCheckNamesTheRefusalsAndWritesNothing() {
-TestChannel wine = TestChannel.of("Checked wine");
-SellGoods sale = new SellGoods(wine.items(0, 1), TestChannel.LYON);
+    @Test
+    void aCheckNamesTheRefusalsAndWritesNothing() {
+        TestChannel wine = TestChannel.of("Checked wine");
+        SellGoods sale = new SellGoods(wine.items(0, 1), TestChannel.LYON);
 
-assertThat(wine.asBrand(() -> MOVEMENTS.check(sale))).isEmpty();
-TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(sale)));
+        assertThat(wine.asBrand(() -> MOVEMENTS.check(sale))).isEmpty();
+        TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(sale)));
 
-assertThat(wine.asBrand(() -> MOVEMENTS.check(sale))).extracting(Refusal::code).containsExactly("capture.sold");
-}
+        assertThat(wine.asBrand(() -> MOVEMENTS.check(sale)))
+                .extracting(Refusal::code)
+                .containsExactly("capture.sold");
+    }
 
-@Test
-void eachCommandNeedsItsOwnRoles() {
-TestChannel wine = TestChannel.of("Unreleased wine");
+    @Test
+    void eachCommandNeedsItsOwnRoles() {
+        TestChannel wine = TestChannel.of("Unreleased wine");
 
-assertThatThrownBy(() -> wine.asShop(() -> MOVEMENTS.record(new ReleaseGoods(wine.items(60, 61), Optional.empty())))).isInstanceOf(NotAllowed.class);
-}
+        assertThatThrownBy(() ->
+                        wine.asShop(() -> MOVEMENTS.record(new ReleaseGoods(wine.items(60, 61), Optional.empty()))))
+                .isInstanceOf(NotAllowed.class);
+    }
 }

@@ -9,7 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AuthorisationChoiceTest {
-    private static final AuthorisationChoice.RequiredScope SALE = new AuthorisationChoice.RequiredScope("sell", Set.of("p"), Optional.of("DE-HH"), 100);
+    private static final AuthorisationChoice.RequiredScope SALE =
+            new AuthorisationChoice.RequiredScope("sell", Set.of("p"), Optional.of("DE-HH"), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {

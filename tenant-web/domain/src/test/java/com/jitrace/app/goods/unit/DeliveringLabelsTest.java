@@ -21,11 +21,13 @@ class DeliveringLabelsTest {
     void theAddresseeLearnsTheLabelThoughNothingReachedItWithTheDecision() {
         TestChannel wine = TestChannel.of("Labelled wine");
         Databases databases = APPLICATION.the(Databases.class);
-        
+
         RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
-        wine.asBrand(() -> movements.record(new PackGoods(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
+        wine.asBrand(() -> movements.record(
+                new PackGoods(wine.items(0, 5), Optional.empty(), Optional.of(SSCC), Optional.empty())));
         APPLICATION.settle();
-        wine.asBrand(() -> movements.record(new ShipGoods(new Selection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
+        wine.asBrand(() -> movements.record(
+                new ShipGoods(new Selection.OfUnit(SSCC), wine.shop().party(wine.brand()), Optional.empty())));
         // what a crash right after the commit leaves
         databases.of(wine.shop().id(), session -> {
             Sql.of("DELETE FROM unit_label WHERE sscc = ?", SSCC).execute(session);
@@ -34,7 +36,8 @@ class DeliveringLabelsTest {
 
         APPLICATION.settle();
 
-        Optional<String> unit = databases.of(wine.shop().id(), session -> APPLICATION.the(UnitLabels.class).unit(session, SSCC));
+        Optional<String> unit = databases.of(
+                wine.shop().id(), session -> APPLICATION.the(UnitLabels.class).unit(session, SSCC));
         assertThat(unit).isPresent();
     }
 }

@@ -25,8 +25,9 @@ class SummingUpTest {
         wine.ship(wine.items(0, 29));
         wine.receive(wine.items(0, 19));
         wine.sell(wine.items(0, 4));
-        TestChannel.certified(wine.asShop(
-                () -> APPLICATION.the(RecordingMovements.class).record(new ReturnGoods(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
+        TestChannel.certified(wine.asShop(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ReturnGoods(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
 
         assertThat(wine.asBrand(() -> sums.byRegion(month)))
                 .isEqualTo(Map.of("FR-ARA", new Figures(30, 10, 0, 0, 0), "DE-HH", new Figures(16, 0, 0, 4, 0)));

@@ -91,8 +91,9 @@ class ListingGoodsTest {
 
     @Test
     void anOrderNamesItsLastItemsThatAreNotReleased() {
-        TestChannel.certified(
-                wine.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(new ReleaseGoods(wine.items(65, 79), Optional.empty()))));
+        TestChannel.certified(wine.asBrand(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ReleaseGoods(wine.items(65, 79), Optional.empty()))));
 
         assertThat(wine.asBrand(APPLICATION.the(ListingProducts.class)::unreleased))
                 .containsEntry(wine.ref(), new ListingProducts.Unreleased(80, 99, 5));

@@ -179,8 +179,9 @@ class AssemblingItemsTest {
     }
 
     private List<String> ship(String code) {
-        return faults(
-                works.admin(RecordingMovements.class, it -> it.record(new ShipGoods(Selection.Codes.of(code), works.supplierParty, PLACE))));
+        return faults(works.admin(
+                RecordingMovements.class,
+                it -> it.record(new ShipGoods(Selection.Codes.of(code), works.supplierParty, PLACE))));
     }
 
     private static List<String> faults(Recorded recorded) {

@@ -43,7 +43,9 @@ class MakingDossiersTest {
         String drawing = describe(brand.gtin(1));
         String ref = brand.codes(product, 2);
         RecordingMovements movements = application.the(RecordingMovements.class);
-        assertThat(brand.as(Role.BRAND_ADMIN, () -> movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), Optional.empty()))))
+        assertThat(brand.as(
+                        Role.BRAND_ADMIN,
+                        () -> movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), Optional.empty()))))
                 .isInstanceOf(Recorded.Waiting.class);
         application.settle();
         MakingDossiers making = application.the(MakingDossiers.class);

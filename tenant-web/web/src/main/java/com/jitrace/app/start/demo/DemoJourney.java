@@ -130,12 +130,19 @@ public class DemoJourney {
                 .id();
         persons.as("brand-admin@demo", () -> {
             done.untilFinal(cast.brand(), authorising.authorise(distributor, scope()));
-            move(cast.brand(), movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 899), Optional.of(REIMS))), done);
             move(
                     cast.brand(),
-                    movements.record(new ReleaseGoods(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
+                    movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 899), Optional.of(REIMS))),
                     done);
-            move(cast.brand(), movements.record(new ShipGoods(new Selection.Range(ref, 0, 199), distributor, Optional.of(REIMS))), done);
+            move(
+                    cast.brand(),
+                    movements.record(
+                            new ReleaseGoods(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
+                    done);
+            move(
+                    cast.brand(),
+                    movements.record(new ShipGoods(new Selection.Range(ref, 0, 199), distributor, Optional.of(REIMS))),
+                    done);
             if (cancelling.cancel(ref, CANCELLED_FROM, CODES - 1) instanceof CancellingCodes.Waiting waiting) {
                 done.untilFinal(cast.brand(), waiting.outboxId());
             }
@@ -143,7 +150,10 @@ public class DemoJourney {
         });
         done.untilFinal(cast.brand(), recall(recalled, persons));
         persons.as("distributor@demo", () -> {
-            move(cast.distributor(), movements.record(new ReceiveGoods(new Selection.Range(ref, 0, 199), Optional.of(HAMBURG))), done);
+            move(
+                    cast.distributor(),
+                    movements.record(new ReceiveGoods(new Selection.Range(ref, 0, 199), Optional.of(HAMBURG))),
+                    done);
             move(cast.distributor(), movements.record(new SellGoods(new Selection.Range(ref, 0, 9), HAMBURG)), done);
             return true;
         });

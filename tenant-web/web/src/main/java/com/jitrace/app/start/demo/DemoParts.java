@@ -151,7 +151,9 @@ public class DemoParts {
         String ref = persons.as("brand-admin@demo", () -> journey.order(cast, products.magnum(), LET_IN, done));
         persons.as("brand-admin@demo", () -> {
             DemoJourney.move(
-                    cast.brand(), movements.record(new ReleaseGoods(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))), done);
+                    cast.brand(),
+                    movements.record(new ReleaseGoods(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
+                    done);
             return true;
         });
         return exports.lines(ref, persons, done);

@@ -58,7 +58,8 @@ public class DemoSupply {
             register(way, codes.get(i)[CODE_COLUMN], i, measured, done);
         }
         Selection.Range all = new Selection.Range(drawn.ref(), 0, pieces - 1);
-        DemoJourney.move(way.supplier(), movements.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))), done);
+        DemoJourney.move(
+                way.supplier(), movements.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))), done);
         return codes;
     }
 

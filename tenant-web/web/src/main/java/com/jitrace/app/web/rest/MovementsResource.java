@@ -53,10 +53,6 @@ public class MovementsResource {
     @Inject
     private Clock clock;
 
-    
-
-    
-
     @Inject
     private ReceivingGoods receiving;
 
@@ -119,7 +115,10 @@ public class MovementsResource {
                     "observe");
         }
         return remarked(
-                request, recorded(request, movements.record(new ReceiveGoods(Requests.selection(request), Requests.where(request)))));
+                request,
+                recorded(
+                        request,
+                        movements.record(new ReceiveGoods(Requests.selection(request), Requests.where(request)))));
     }
 
     private static List<String> some(JsonObject request, String field) {
@@ -155,7 +154,8 @@ public class MovementsResource {
                 .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
         long at = request.containsKey("at") && !request.isNull("at") ? Requests.time(request, "at", now) : now;
-        return remarked(request, recorded(request, movements.record(new SellGoods(goods, where, Optional.of(at)))), "at");
+        return remarked(
+                request, recorded(request, movements.record(new SellGoods(goods, where, Optional.of(at)))), "at");
     }
 
     /** Compares the scanned pieces with the expected ones; records nothing. */
@@ -180,7 +180,10 @@ public class MovementsResource {
     @Path("returns")
     public Response takeBack(JsonObject request) {
         return remarked(
-                request, recorded(request, movements.record(new ReturnGoods(Requests.selection(request), Requests.where(request)))));
+                request,
+                recorded(
+                        request,
+                        movements.record(new ReturnGoods(Requests.selection(request), Requests.where(request)))));
     }
 
     /** {@code "into"} names an existing unit; without it a new one is created, with {@code "sscc"} on its label. */
@@ -219,12 +222,13 @@ public class MovementsResource {
     public Response correct(JsonObject request) {
         return recorded(
                 request,
-                movements.record(new CorrectRecord(Requests.longWhole(request, "submission", Long.MAX_VALUE), Requests.where(request))));
+                movements.record(new CorrectRecord(
+                        Requests.longWhole(request, "submission", Long.MAX_VALUE), Requests.where(request))));
     }
 
     private Response packed(JsonObject request, Recorded outcome) {
-if (outcome instanceof Recorded.Waiting waiting) {
-long submission = waiting.outboxIds().getFirst();
+        if (outcome instanceof Recorded.Waiting waiting) {
+            long submission = waiting.outboxIds().getFirst();
             return Response.accepted(JsonFactory.object()
                             .add("unit", waiting.unit().orElseThrow().id())
                             .add("items", waiting.items())

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.idempotency.IdempotencyStore;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.servlet.FilterChain;
@@ -37,7 +37,9 @@ class IdempotencyTest {
     };
 
     IdempotencyTest() {
-        anne.actAs(new SignedIn("a".repeat(32), "b".repeat(32), "Anne", "A brand", Set.of(Role.BRAND_USER)), WorkOrigin.REQUEST);
+        anne.actAs(
+                new SignedIn("a".repeat(32), "b".repeat(32), "Anne", "A brand", Set.of(Role.BRAND_USER)),
+                WorkOrigin.REQUEST);
     }
 
     @Test

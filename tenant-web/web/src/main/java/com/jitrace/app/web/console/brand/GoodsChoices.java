@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GoodsChoices {
-private @Nullable List<Partners.Addressee> addressees;
+    private @Nullable List<Partners.Addressee> addressees;
 
     private final Partners partners;
     private final NumberingUnits numbering;
@@ -62,9 +62,15 @@ private @Nullable List<Partners.Addressee> addressees;
         return home.isBrand() && numbering.isPossible();
     }
 
-Optional<Sscc> nextSscc() { return numbering.next(); }
+    Optional<Sscc> nextSscc() {
+        return numbering.next();
+    }
 
-Optional<PlaceInput> lastPlace() { return places.last(); }
+    Optional<PlaceInput> lastPlace() {
+        return places.last();
+    }
 
-void keepPlace(PlaceInput place) { places.keep(place); }
+    void keepPlace(PlaceInput place) {
+        places.keep(place);
+    }
 }

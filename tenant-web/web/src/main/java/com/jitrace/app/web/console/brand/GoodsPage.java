@@ -35,7 +35,7 @@ public class GoodsPage {
     private String to = "";
     private String unit = "";
     private String sscc = "";
-    
+
     private Optional<Selection> rows = Optional.empty();
 
     private final GoodsChoices choices;
@@ -80,33 +80,45 @@ public class GoodsPage {
         };
     }
 
-/** The row of a new order may have more items than one record takes. */
-private @Nullable String release() {
-if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
-return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
-}
-return submit("release", where -> new ReleaseGoods(contents(), where));
-}
+    /** The row of a new order may have more items than one record takes. */
+    private @Nullable String release() {
+        if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
+            return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
+        }
+        return submit("release", where -> new ReleaseGoods(contents(), where));
+    }
 
-/** Ships cases as a whole when only some of their items are named. */
-public @Nullable String shipWhole() { return ship(ShipGoods.PartialCase.WHOLE); }
+    /** Ships cases as a whole when only some of their items are named. */
+    public @Nullable String shipWhole() {
+        return ship(ShipGoods.PartialCase.WHOLE);
+    }
 
-/** Takes the named items out of their cases and ships them. */
-public @Nullable String shipPieces() { return ship(ShipGoods.PartialCase.PIECES); }
+    /** Takes the named items out of their cases and ships them. */
+    public @Nullable String shipPieces() {
+        return ship(ShipGoods.PartialCase.PIECES);
+    }
 
-private @Nullable String ship(ShipGoods.PartialCase partialCase) {
-return to.isEmpty() ? shell.refuseAt("to", shell.say("goods.no-addressee")) : submit("ship", where -> new ShipGoods(contents(), to, where, partialCase));
-}
+    private @Nullable String ship(ShipGoods.PartialCase partialCase) {
+        return to.isEmpty()
+                ? shell.refuseAt("to", shell.say("goods.no-addressee"))
+                : submit("ship", where -> new ShipGoods(contents(), to, where, partialCase));
+    }
 
-private @Nullable String sell() {
-return !place.unread() && place.where().isEmpty() ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region")) : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
-}
+    private @Nullable String sell() {
+        return !place.unread() && place.where().isEmpty()
+                ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
+                : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
+    }
 
-/** Packs the named goods into a new unit, or into the named one. */
-private PackGoods packing(Optional<PlaceInput> where) { return new PackGoods(contents(), named(unit), named(sscc), where); }
+    /** Packs the named goods into a new unit, or into the named one. */
+    private PackGoods packing(Optional<PlaceInput> where) {
+        return new PackGoods(contents(), named(unit), named(sscc), where);
+    }
 
-/** Packs, but first releases the items that are not released yet. */
-public @Nullable String releaseAndPack() { return submit("pack", where -> new ReleaseAndPackGoods(packing(where))); }
+    /** Packs, but first releases the items that are not released yet. */
+    public @Nullable String releaseAndPack() {
+        return submit("pack", where -> new ReleaseAndPackGoods(packing(where)));
+    }
 
     /** Fills in the next free SSCC; packs nothing. */
     public @Nullable String number() {
@@ -115,13 +127,13 @@ public @Nullable String releaseAndPack() { return submit("pack", where -> new Re
         return next.isPresent() ? null : shell.refuse(shell.say("goods.no-number"));
     }
 
-private @Nullable String unpack() {
-return submit("unpack", where -> new UnpackGoods(contents(), unit, where));
-}
+    private @Nullable String unpack() {
+        return submit("unpack", where -> new UnpackGoods(contents(), unit, where));
+    }
 
-private @Nullable String submit(String act, Function<Optional<PlaceInput>, MovementCommand> command) {
-return submitter.submit(act, place, command);
-}
+    private @Nullable String submit(String act, Function<Optional<PlaceInput>, MovementCommand> command) {
+        return submitter.submit(act, place, command);
+    }
 
     private static Optional<String> named(String text) {
         return Optional.of(text.trim()).filter(given -> !given.isEmpty());

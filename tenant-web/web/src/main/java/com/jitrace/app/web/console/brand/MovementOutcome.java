@@ -32,7 +32,11 @@ class MovementOutcome {
     @Nullable
     String tell(String page, String act, Recorded recorded) {
         if (recorded instanceof Recorded.Waiting waiting) {
-            return shell.go(page, "goods.recorded." + act, waiting.items(), waiting.unit().map(Recorded.Unit::label).orElse(""));
+            return shell.go(
+                    page,
+                    "goods.recorded." + act,
+                    waiting.items(),
+                    waiting.unit().map(Recorded.Unit::label).orElse(""));
         }
         Recorded.NotRecorded not = (Recorded.NotRecorded) recorded;
         not.refusals().stream().limit(REFUSALS_SHOWN_MAX).forEach(this::show);
@@ -58,11 +62,7 @@ class MovementOutcome {
     private String sentence(BlockedGoods blocked) {
         String other = blocked.why() == BlockReason.UNDER_WAY ? phrases.party(blocked.other()) : blocked.other();
         return shell.say(
-                blocked.why().code(),
-                name(blocked.goods()),
-                blocked.goods().count(),
-                other,
-                blocked.remedy());
+                blocked.why().code(), name(blocked.goods()), blocked.goods().count(), other, blocked.remedy());
     }
 
     /** The validators' finding about the goods, as a sentence. */

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class MovementSubmitter {
-private static final String SHIP_WHOLE = "ship-whole";
-private static final String RELEASE_AND_PACK = "release-pack";
+    private static final String SHIP_WHOLE = "ship-whole";
+    private static final String RELEASE_AND_PACK = "release-pack";
 
-private String offered = "";
+    private String offered = "";
 
     private final RecordingMovements movements;
     private final MovementOutcome outcome;
@@ -39,16 +39,19 @@ private String offered = "";
         this.shell = shell;
     }
 
-@Nullable String submit(String act, PlaceForm place, Function<Optional<PlaceInput>, MovementCommand> command) {
-if (place.unread()) { return outcome.noPlace(place); }
-Recorded recorded = movements.record(command.apply(place.where()));
-if (act.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
-offered = SHIP_WHOLE;
-} else if (act.equals("pack") && home.isBrand() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
-offered = RELEASE_AND_PACK;
-}
-return outcome.tell(here.page(), act, recorded);
-}
+    @Nullable
+    String submit(String act, PlaceForm place, Function<Optional<PlaceInput>, MovementCommand> command) {
+        if (place.unread()) {
+            return outcome.noPlace(place);
+        }
+        Recorded recorded = movements.record(command.apply(place.where()));
+        if (act.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
+            offered = SHIP_WHOLE;
+        } else if (act.equals("pack") && home.isBrand() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
+            offered = RELEASE_AND_PACK;
+        }
+        return outcome.tell(here.page(), act, recorded);
+    }
 
     /**
      * Whether a follow-up step is offered. It is also offered while its own button press is processed, because Faces ignores buttons that are not
@@ -58,10 +61,11 @@ return outcome.tell(here.page(), act, recorded);
         return offered.equals(step) || !shell.parameter("f:" + step).isEmpty();
     }
 
-private static boolean isOnly(BlockReason reason, Recorded recorded) {
-return switch (recorded) {
-case Recorded.Waiting waiting -> false;
-case Recorded.NotRecorded not -> not.refusals().stream().allMatch(refusal -> refusal.code().equals(reason.code()));
-};
-}
+    private static boolean isOnly(BlockReason reason, Recorded recorded) {
+        return switch (recorded) {
+            case Recorded.Waiting waiting -> false;
+            case Recorded.NotRecorded not ->
+                not.refusals().stream().allMatch(refusal -> refusal.code().equals(reason.code()));
+        };
+    }
 }

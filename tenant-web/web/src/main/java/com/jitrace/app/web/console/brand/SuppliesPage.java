@@ -60,7 +60,12 @@ public class SuppliesPage {
     private @Nullable List<Supplying.Drawn> drawn;
 
     @Inject
-    SuppliesPage(Supplying supplying, DrawingCodes drawing, RecordingMovements movements, MovementOutcome outcome, Shell shell) {
+    SuppliesPage(
+            Supplying supplying,
+            DrawingCodes drawing,
+            RecordingMovements movements,
+            MovementOutcome outcome,
+            Shell shell) {
         this.supplying = supplying;
         this.drawing = drawing;
         this.movements = movements;
@@ -207,7 +212,8 @@ public class SuppliesPage {
                 .findFirst();
         return known.isEmpty()
                 ? shell.refuse(shell.say("goods.no-addressee"))
-                : outcome.tell("supplies", "ship", movements.record(new ShipGoods(range.selection(), to, place.where())));
+                : outcome.tell(
+                        "supplies", "ship", movements.record(new ShipGoods(range.selection(), to, place.where())));
     }
 
     public RangeForm getRange() {
