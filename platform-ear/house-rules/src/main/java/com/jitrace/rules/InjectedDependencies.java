@@ -1,0 +1,56 @@
+package com.jitrace.rules;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Limits what the container injects into one bean, by constructor, field or method, also in its superclasses. */
+public final class InjectedDependencies {
+    private static final SizeLimit LIMIT = new SizeLimit(5, "injected dependencies");
+    private static final Set<String> INJECTING = Set.of(
+            "jakarta.inject.Inject",
+            "jakarta.ejb.EJB",
+            "jakarta.annotation.Resource",
+            "jakarta.persistence.PersistenceUnit",
+            "jakarta.persistence.PersistenceContext");
+
+    private InjectedDependencies() {}
+
+    /**
+     * The beans with too many dependencies, and the exceptions that are out of date; empty if there are none.
+     *
+     * @param exceptions lines like {@code GoodsPage 12}; the names have no package, so that a class can move
+     */
+    public static List<String> violations(Path classes, Path exceptions) throws IOException {
+        Map<String, Integer> counts = new HashMap<>();
+        for (JavaClass bean : new ClassFileImporter().importPath(classes)) {
+            counts.merge(bean.getSimpleName(), count(bean), Math::max);
+        }
+        return LIMIT.violations(counts, exceptions);
+    }
+
+    private static int count(JavaClass bean) {
+        return bean.getAllMembers().stream()
+                .filter(InjectedDependencies::isInjected)
+                .filter(member -> member.getOwner().equals(bean) || !isConstructor(member))
+                .mapToInt(member -> member instanceof JavaCodeUnit code
+                        ? code.getRawParameterTypes().size()
+                        : 1)
+                .sum();
+    }
+
+    private static boolean isInjected(JavaMember member) {
+        return INJECTING.stream().anyMatch(member::isAnnotatedWith);
+    }
+
+    private static boolean isConstructor(JavaMember member) {
+        return member instanceof JavaCodeUnit code && code.isConstructor();
+    }
+}
