@@ -9,7 +9,7 @@
     <class>com.jitrace.app.organisation.account.ApiKey</class>
     <class>com.jitrace.app.organisation.account.Invitation</class>
     <class>com.jitrace.app.organisation.account.PasswordLink</class>
-    <class>com.jitrace.app.organisation.account.KeptSession</class>
+    <class>com.jitrace.app.organisation.session.KeptSession</class>
     <class>com.jitrace.app.organisation.account.Mailbox</class>
     <class>com.jitrace.app.organisation.factor.Factor</class>
     <class>com.jitrace.app.organisation.mail.QueuedMail</class>
@@ -90,7 +90,7 @@
     <class>com.jitrace.app.supply.part.PartNumber</class>
     <class>com.jitrace.app.supply.part.Allotment</class>
     <class>com.jitrace.app.supply.part.Draw</class>
-    <class>com.jitrace.app.supply.part.PartImport</class>
+    <class>com.jitrace.app.supply.registration.PartImport</class>
     <class>com.jitrace.app.supply.part.SpecificationVersion</class>
     <class>com.jitrace.app.supply.part.StoredRecord</class>
     <class>com.jitrace.app.supply.part.StoredSeal</class>
@@ -99,11 +99,11 @@
     <class>com.jitrace.app.consumer.report.ReportPhoto</class>
     <class>com.jitrace.app.consumer.report.ReportAnswer</class>
     <class>com.jitrace.app.consumer.scananalysis.ItemCheck</class>
-    <class>com.jitrace.app.supply.receiving.ReceivingGate</class>
-    <class>com.jitrace.app.supply.receiving.GatePart</class>
+    <class>com.jitrace.app.supply.gate.ReceivingGate</class>
+    <class>com.jitrace.app.supply.gate.GatePart</class>
     <class>com.jitrace.app.supply.receiving.GateCount</class>
     <class>com.jitrace.app.supply.receiving.GateScan</class>
-    <class>com.jitrace.app.supply.receiving.PartHold</class>
+    <class>com.jitrace.app.supply.hold.PartHold</class>
     <class>com.jitrace.app.supply.quality.QualityNotice</class>
     <class>com.jitrace.app.supply.quality.NoticeItems</class>
     <class>com.jitrace.app.supply.quality.NoticeStep</class>

@@ -6,7 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.web.security.ClientAddress;
+import com.jitrace.app.web.security.address.ClientAddress;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.json.Json;

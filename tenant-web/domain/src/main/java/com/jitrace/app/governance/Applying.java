@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.ConfusableNames;
 import com.jitrace.app.organisation.tenancy.Databases;

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.gateway.ChainGateway;

@@ -1,7 +1,6 @@
 package com.jitrace.app.leaving;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
@@ -14,6 +13,7 @@ import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.block.Executed;

@@ -1,12 +1,12 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.session.Caller;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -2,6 +2,10 @@ package com.jitrace.app.organisation.account;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.credential.Passwords;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

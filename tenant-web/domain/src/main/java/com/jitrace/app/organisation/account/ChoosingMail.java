@@ -1,9 +1,11 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.QueuedMail;
 import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

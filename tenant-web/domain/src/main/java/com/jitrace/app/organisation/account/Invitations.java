@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.PasswordRule;
+import com.jitrace.app.organisation.credential.Passwords;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.Recipient;

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;

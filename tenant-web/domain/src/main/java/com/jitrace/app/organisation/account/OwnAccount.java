@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.PasswordRule;
+import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,7 +1,12 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.PasswordRule;
+import com.jitrace.app.organisation.credential.Passwords;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.Secrets;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

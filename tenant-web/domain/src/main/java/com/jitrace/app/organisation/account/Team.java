@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

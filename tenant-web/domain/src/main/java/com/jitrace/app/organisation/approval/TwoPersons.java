@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,12 +1,12 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.FactorDue;
-import com.jitrace.app.organisation.account.Secrets;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.FactorDue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

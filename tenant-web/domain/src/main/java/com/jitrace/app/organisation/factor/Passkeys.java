@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.account.Caller;
-import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.session.Caller;
 import com.webauthn4j.WebAuthnManager;
 import com.webauthn4j.converter.AttestedCredentialDataConverter;
 import com.webauthn4j.converter.util.ObjectConverter;

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.credential.Secrets;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;

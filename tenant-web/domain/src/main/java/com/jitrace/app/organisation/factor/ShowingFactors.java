@@ -2,13 +2,13 @@ package com.jitrace.app.organisation.factor;
 
 import com.jitrace.app.organisation.account.AccountState;
 import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.WrongTries;
+import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.account.WrongTries;
+import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.organisation.mail.SendingMail;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;

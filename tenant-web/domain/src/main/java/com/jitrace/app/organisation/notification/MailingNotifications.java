@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Mailbox;
-import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.tenancy.Databases;

@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.signon;
 
 import com.jitrace.app.organisation.account.FederatedAccounts;
-import com.jitrace.app.organisation.account.Secrets;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.signon.ProviderFault.Reason;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.receiving.BlockedParts;
+import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;

@@ -9,7 +9,7 @@ import org.hibernate.Session;
 
 /** The allotments of suppliers and the codes that they have drawn, in a transaction on the manufacturer's database. */
 @ApplicationScoped
-class Allotments {
+public class Allotments {
     private final QuotaReservation reserving;
 
     @Inject
@@ -28,7 +28,7 @@ class Allotments {
                 .list();
     }
 
-    Optional<Allotment> find(Session session, String party, String product) {
+    public Optional<Allotment> find(Session session, String party, String product) {
         return session.createQuery(
                         "from Allotment a where a.partyId = :party and a.productId = :product", Allotment.class)
                 .setParameter("party", party)
@@ -36,7 +36,7 @@ class Allotments {
                 .uniqueResultOptional();
     }
 
-    List<Draw> draws(Session session, Allotment allotment) {
+    public List<Draw> draws(Session session, Allotment allotment) {
         return session.createQuery("from Draw d where d.allotmentId = :allotment order by d.drawnAt desc", Draw.class)
                 .setParameter("allotment", allotment.id())
                 .list();

@@ -19,7 +19,7 @@ import org.hibernate.Session;
  * validators check again when the supplier commissions parts.
  */
 @ApplicationScoped
-class Mandates {
+public class Mandates {
     private static final String COMMISSION = "commission";
 
     private final ReadModel model;
@@ -36,7 +36,7 @@ class Mandates {
     }
 
     /** Call it in a transaction on the manufacturer's database. */
-    boolean covers(Session session, String party, String product) {
+    public boolean covers(Session session, String party, String product) {
         List<CertifiedAuthorisation> given = authorisations(session, party, product);
         if (given.isEmpty()) {
             return false;

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Opening;

@@ -121,13 +121,13 @@ public final class Parts {
         return PartRecord.read(stored.content(), opened);
     }
 
-    List<StoredSeal> seals(StoredRecord stored) {
+    public List<StoredSeal> seals(StoredRecord stored) {
         return session.createQuery("from StoredSeal s where s.recordCommitment = :record", StoredSeal.class)
                 .setParameter("record", stored.commitment())
                 .list();
     }
 
-    void keep(StoredRecord stored, List<PartRecord.Seal> seals) {
+    public void keep(StoredRecord stored, List<PartRecord.Seal> seals) {
         session.persist(stored);
         seals.forEach(seal -> session.persist(new StoredSeal(stored.commitment(), seal.opening())));
     }

@@ -4,6 +4,9 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationComparison;
+import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.chain.merkle.Opening;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -80,7 +83,7 @@ public class ReadingRecords {
                 madeBy.map(Specification::attachments).orElse(List.of()));
     }
 
-    static boolean refused(Session session, StoredRecord stored) {
+    public static boolean refused(Session session, StoredRecord stored) {
         if (stored.outboxId() == 0) {
             return false;
         }

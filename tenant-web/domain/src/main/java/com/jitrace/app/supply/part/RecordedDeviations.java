@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;

@@ -30,7 +30,7 @@ public class StoredRecord {
     @SuppressWarnings("NullAway.Init")
     protected StoredRecord() {}
 
-    StoredRecord(PartRecord record, PartRecord.Committed committed, String authorParty, long outboxId, long now) {
+    public StoredRecord(PartRecord record, PartRecord.Committed committed, String authorParty, long outboxId, long now) {
         this.commitment = committed.commitment();
         this.subject = record.subject();
         this.ref = record.ref();
@@ -47,7 +47,7 @@ public class StoredRecord {
     }
 
     /** A copy for another organisation's database, without the reference to an outbox row. */
-    StoredRecord copy() {
+    public StoredRecord copy() {
         StoredRecord copy = new StoredRecord();
         copy.commitment = commitment;
         copy.subject = subject;

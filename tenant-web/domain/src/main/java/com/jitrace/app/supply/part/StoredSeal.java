@@ -28,7 +28,7 @@ public class StoredSeal {
         this.content = new String(opening.canonicalValue(), StandardCharsets.UTF_8);
     }
 
-    StoredSeal copy() {
+    public StoredSeal copy() {
         return new StoredSeal(recordCommitment, opening());
     }
 

@@ -1,4 +1,4 @@
-/** Handles parts: the manufacturer specifies them, suppliers draw codes for them and register them with measured values, and deviations are found.
+/** Handles part numbers: the manufacturer specifies them and allots codes, suppliers draw the codes, and both read the stored records of parts.
  *
  * <p>manufacturer's specification → supplier's codes and records → <b>part</b> → outbox → chain
  */

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.supply.receiving.Reason;
+import com.jitrace.app.supply.decision.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

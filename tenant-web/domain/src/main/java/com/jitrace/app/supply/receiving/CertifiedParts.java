@@ -1,6 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.part.RecordedDeviations;
 import com.jitrace.app.supply.part.RecordedLots;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;

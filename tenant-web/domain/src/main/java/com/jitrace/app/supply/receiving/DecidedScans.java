@@ -7,6 +7,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateDecision;
 import java.util.Optional;
 
 /**

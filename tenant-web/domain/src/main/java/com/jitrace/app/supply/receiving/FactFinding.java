@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
 import com.jitrace.app.sync.readmodel.ReadModel;

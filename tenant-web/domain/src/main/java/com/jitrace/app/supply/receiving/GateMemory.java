@@ -1,6 +1,14 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.hold.PartHold;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;

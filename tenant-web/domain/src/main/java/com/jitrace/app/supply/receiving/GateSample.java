@@ -1,8 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.part.Parts;
-import com.jitrace.app.supply.part.Specification;
 import com.jitrace.app.supply.part.SpecificationVersion;
+import com.jitrace.app.supply.specification.Specification;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,13 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.part.Characteristic;
+import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

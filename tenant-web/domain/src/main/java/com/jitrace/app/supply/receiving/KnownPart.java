@@ -1,5 +1,11 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ranges;

@@ -1,5 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.UnitDecision;
+import com.jitrace.app.supply.decision.UnitFacts;
+import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
 import java.util.stream.Stream;

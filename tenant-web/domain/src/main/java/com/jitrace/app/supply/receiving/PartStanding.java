@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.Reason;
 import java.util.List;
 import java.util.stream.Stream;
 

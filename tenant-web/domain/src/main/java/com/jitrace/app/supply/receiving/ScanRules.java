@@ -1,6 +1,15 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.part.Specification;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.supply.decision.UnitDecision;
+import com.jitrace.app.supply.gate.Expectation;
+import com.jitrace.app.supply.specification.Specification;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

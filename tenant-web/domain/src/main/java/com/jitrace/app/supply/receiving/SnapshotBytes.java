@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;

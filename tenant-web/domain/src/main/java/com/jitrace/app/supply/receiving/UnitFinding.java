@@ -2,6 +2,8 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.capture.Sscc;
 import com.jitrace.app.goods.capture.UnitLabels;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.UnitFacts;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;

@@ -3,6 +3,8 @@ package com.jitrace.app.organisation.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.limit.Busy;
+import com.jitrace.app.organisation.credential.Passwords;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.FullSlots;

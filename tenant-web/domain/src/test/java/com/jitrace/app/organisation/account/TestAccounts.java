@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.security.SecureRandom;
 import java.util.Set;

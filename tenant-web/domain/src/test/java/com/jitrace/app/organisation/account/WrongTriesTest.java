@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.FollowingApplication;
+import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Opening;
 import java.io.IOException;

@@ -1,17 +1,21 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.supply.specification.Specification;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A part number with measured values for tests. */
-final class SomeParts {
-    static final String PRODUCT = "a".repeat(32);
+public final class SomeParts {
+    public static final String PRODUCT = "a".repeat(32);
 
     private SomeParts() {}
 
-    static Specification shaft() {
+    public static Specification shaft() {
         return new Specification(
                 List.of(
                         number("length", "mm", "10.0", "-0.05", "0.1", false),
@@ -20,7 +24,7 @@ final class SomeParts {
                 List.of());
     }
 
-    static Characteristic number(
+    public static Characteristic number(
             String name, String unit, String nominal, String lower, String upper, boolean confidential) {
         return new Characteristic(
                 name,
@@ -35,7 +39,7 @@ final class SomeParts {
         return text.isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(text));
     }
 
-    static Measured measured(String length, String hardness) {
+    public static Measured measured(String length, String hardness) {
         return new Measured(
                 Map.of("length", new Measured.Value(length, "mm"), "hardness", new Measured.Value(hardness, "[HRC]")));
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.supply.receiving.PartHold;
+import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.Arrays;

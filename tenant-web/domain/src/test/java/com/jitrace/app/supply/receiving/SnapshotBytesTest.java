@@ -2,6 +2,8 @@ package com.jitrace.app.supply.receiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import java.util.List;

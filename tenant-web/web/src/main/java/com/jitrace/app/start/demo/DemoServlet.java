@@ -1,6 +1,6 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.web.security.ClientAddress;
+import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;

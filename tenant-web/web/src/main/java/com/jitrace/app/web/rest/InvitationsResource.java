@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest;
 
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Invitations;
-import com.jitrace.app.web.security.AnonymousRateLimits;
-import com.jitrace.app.web.security.ClientAddress;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;

@@ -9,7 +9,7 @@ import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.security.ClientAddress;
+import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.supply.part.Characteristic;
-import com.jitrace.app.supply.part.Measured;
-import com.jitrace.app.supply.part.NominalValue;
-import com.jitrace.app.supply.part.Specification;
-import com.jitrace.app.supply.part.SpecificationDocument;
 import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationDocument;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;

@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Writes a problem: as problem+json for API clients, as a small plain page for browsers. It never throws because of its own errors. */
-final class Answering {
+public final class Answering {
     private Answering() {}
 
-    static void answer(HttpServletRequest request, HttpServletResponse response, Refusal refusal) throws IOException {
+    public static void answer(HttpServletRequest request, HttpServletResponse response, Refusal refusal) throws IOException {
         if (response.isCommitted()) {
             return;
         }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.Busy;
-import com.jitrace.app.organisation.account.FactorDue;
 import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.session.FactorDue;
 import com.jitrace.app.organisation.tenancy.LostRace;
 import com.jitrace.app.sync.chainstatus.ChainUnavailable;
 import java.lang.System.Logger;

@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param elsewhere the address at which the request would be accepted, if only the address is wrong
  */
-record Refusal(Problem problem, Map<String, String> headers, Optional<URI> elsewhere) {
-    Refusal {
+public record Refusal(Problem problem, Map<String, String> headers, Optional<URI> elsewhere) {
+    public Refusal {
         headers = Map.copyOf(headers);
     }
 
@@ -18,7 +18,7 @@ record Refusal(Problem problem, Map<String, String> headers, Optional<URI> elsew
         this(problem, headers, Optional.empty());
     }
 
-    static Refusal of(Problem problem) {
+    public static Refusal of(Problem problem) {
         return new Refusal(problem, Map.of());
     }
 

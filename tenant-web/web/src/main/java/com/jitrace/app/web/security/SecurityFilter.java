@@ -2,10 +2,12 @@ package com.jitrace.app.web.security;
 
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.KeptSessions;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.KeptSessions;
+import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.address.TrustedProxies;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -35,13 +37,13 @@ public class SecurityFilter implements Filter {
     public static final String NONCE = "jitrace.nonce";
 
     /** Request attribute: the API key in the request is invalid. */
-    static final String KEY_REFUSED = "jitrace.key-refused";
+    public static final String KEY_REFUSED = "jitrace.key-refused";
 
     /** Request attribute: the exception with which the look-up of key or session failed. */
-    static final String CALLER_UNKNOWN = "jitrace.caller-unknown";
+    public static final String CALLER_UNKNOWN = "jitrace.caller-unknown";
 
     /** Request attribute: the scopes of the API key in the request. */
-    static final String KEY_SCOPES = "jitrace.key-scopes";
+    public static final String KEY_SCOPES = "jitrace.key-scopes";
 
     private static final Logger LOG = Logger.getLogger(SecurityFilter.class.getName());
     private static final int NONCE_BYTES = 18;

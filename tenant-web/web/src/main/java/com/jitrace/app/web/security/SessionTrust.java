@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.factor.Assurances;
+import com.jitrace.app.organisation.session.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -9,7 +9,7 @@ import jakarta.servlet.http.HttpServletRequest;
  *
  * @param session the hash by which it is kept
  */
-record SessionTrust(String session, Assurances.Level level) {
+public record SessionTrust(String session, Assurances.Level level) {
     private static final String ATTRIBUTE = "jitrace.trust";
 
     static SessionTrust of(HttpServletRequest request) {
@@ -19,7 +19,7 @@ record SessionTrust(String session, Assurances.Level level) {
     }
 
     /** Notes itself at the request, and says whether the request counts as signed in. */
-    boolean admits(HttpServletRequest request) {
+    public boolean admits(HttpServletRequest request) {
         request.setAttribute(ATTRIBUTE, this);
         return switch (level) {
             case FULL, STALE, FEDERATED -> true;

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.AccountState;
-import com.jitrace.app.organisation.account.KeptSessions;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.session.KeptSessions;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Protects sessions with a secret of 256 bits in a cookie of its own; the session stores only the secret's hash. So a guessed session id of the
  * container is useless. Sessions of signed-in people are kept in the database too, where another web node finds them by that hash.
  */
-final class Sessions {
+public final class Sessions {
     static final int SECRET_BYTES = 32;
     private static final String SECRET_HASH = "jitrace.secret";
     private static final String SIGNED_IN = "jitrace.signed-in";
@@ -78,7 +78,7 @@ final class Sessions {
     }
 
     /** Signs in with a new session id and a new secret, so that values from before the sign-in are useless. */
-    void begin(HttpServletRequest request, HttpServletResponse response, SignedIn who) {
+    public void begin(HttpServletRequest request, HttpServletResponse response, SignedIn who) {
         HttpSession session = request.getSession(true);
         request.changeSessionId();
         int version = standings.of(who.accountId()).map(AccountState::version).orElse(0);
@@ -96,7 +96,7 @@ final class Sessions {
     }
 
     /** The name in the database of the session that this request has. */
-    static String name(HttpServletRequest request) {
+    public static String name(HttpServletRequest request) {
         return named(request.getSession(false)).orElseThrow();
     }
 
@@ -107,7 +107,7 @@ final class Sessions {
                 : Optional.empty();
     }
 
-    Optional<SignedIn> resume(HttpServletRequest request) {
+    public Optional<SignedIn> resume(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
         if (session == null) {
             return secrets(request).findFirst().flatMap(secret -> takeOver(request, secret));
@@ -157,7 +157,7 @@ final class Sessions {
         return resume(request);
     }
 
-    void end(HttpServletRequest request, HttpServletResponse response) {
+    public void end(HttpServletRequest request, HttpServletResponse response) {
         HttpSession session = request.getSession(false);
         if (session != null) {
             named(session).ifPresent(kept::end);
@@ -174,7 +174,7 @@ final class Sessions {
         return secretCookie(cookieName(), value, maxAgeSeconds, tls);
     }
 
-    static Cookie secretCookie(String name, String value, int maxAgeSeconds, boolean tls) {
+    public static Cookie secretCookie(String name, String value, int maxAgeSeconds, boolean tls) {
         Cookie cookie = new Cookie(name, value);
         cookie.setHttpOnly(true);
         cookie.setSecure(tls);

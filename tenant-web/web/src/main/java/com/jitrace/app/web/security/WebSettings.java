@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.address.TrustedProxies;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -19,7 +20,7 @@ public record WebSettings(URI baseUrl, int port, TrustedProxies proxies) {
         }
     }
 
-    boolean tls() {
+    public boolean tls() {
         return "https".equals(baseUrl.getScheme());
     }
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.KeptSessions;
+import com.jitrace.app.organisation.session.KeptSessions;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.address.TrustedProxies;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.security.signin.ChosenLanguage;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

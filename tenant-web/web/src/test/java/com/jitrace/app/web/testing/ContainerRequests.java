@@ -2,7 +2,7 @@ package com.jitrace.app.web.testing;
 
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.web.security.CallerAuthentication;
+import com.jitrace.app.web.security.signin.CallerAuthentication;
 import jakarta.security.enterprise.AuthenticationStatus;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
 import jakarta.servlet.FilterChain;

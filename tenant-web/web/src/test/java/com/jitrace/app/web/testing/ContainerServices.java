@@ -1,6 +1,6 @@
 package com.jitrace.app.web.testing;
 
-import com.jitrace.app.web.security.AccountStore;
+import com.jitrace.app.web.security.signin.AccountStore;
 import com.jitrace.chain.adapter.http.ReadInterface;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.node.Node;

@@ -4,7 +4,7 @@ import com.jitrace.app.governance.Application;
 import com.jitrace.app.governance.FollowingApplication;
 import com.jitrace.app.governance.FollowingApplication.Stage;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.security.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;

@@ -5,7 +5,7 @@ import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.DomainName;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.security.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.application.FacesMessage;
 import jakarta.faces.context.FacesContext;

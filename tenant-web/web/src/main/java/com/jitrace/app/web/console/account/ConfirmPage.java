@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.Caller;
 import com.jitrace.app.organisation.factor.Assurances;
 import com.jitrace.app.organisation.factor.ShowingFactors;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.security.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import org.jspecify.annotations.Nullable;
 
 /** A form for choosing a password, opened by a link that works once. Its user is not signed in. */

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.organisation.account.PasswordLinks;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.security.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.signon.SettingUpSignOn;
 import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.security.SignOnServlet;
+import com.jitrace.app.web.security.signin.SignOnServlet;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;

@@ -4,7 +4,7 @@ import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.ListingGoods;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.supply.receiving.Decision;
+import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.receiving.ReadingGateAnswers;
 import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.Shell;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.limit.Busy;
-import com.jitrace.app.organisation.account.FactorDue;
+import com.jitrace.app.organisation.session.FactorDue;
 import com.jitrace.app.sync.chainstatus.ChainUnavailable;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.faces.application.FacesMessage;

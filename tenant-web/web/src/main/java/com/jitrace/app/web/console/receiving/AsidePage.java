@@ -2,11 +2,11 @@ package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.ClearingGates;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.receiving.ListingAside;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
-import com.jitrace.app.supply.receiving.PartHold;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;

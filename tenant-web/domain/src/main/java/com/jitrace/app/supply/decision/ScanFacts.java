@@ -1,0 +1,59 @@
+package com.jitrace.app.supply.decision;
+
+import java.util.List;
+
+/** What is known of the scanned thing at the moment of the decision. */
+public sealed interface ScanFacts {
+    /** There was no code on it. */
+    record NoCode() implements ScanFacts {}
+
+    /** The text on it is no code, or has a wrong check symbol. */
+    record Mistyped() implements ScanFacts {}
+
+    /** A code that this organisation did not issue. The clerk does not learn whether another one did. */
+    record Unknown() implements ScanFacts {}
+
+    /**
+     * A part of this organisation.
+     *
+     * @param authorisedThen whether its maker was authorised at the block of the commission
+     * @param authorisedNow whether its maker and its sender are authorised now
+     */
+    record Known(String product, Whereabouts where, boolean authorisedThen, boolean authorisedNow, Warnings warnings)
+            implements ScanFacts {
+        /** The same part at another place. */
+        public Known at(Whereabouts place) {
+            return new Known(product, place, authorisedThen, authorisedNow, warnings);
+        }
+
+        public Known with(List<Reason> lasting) {
+            return new Known(
+                    product,
+                    where,
+                    authorisedThen,
+                    authorisedNow,
+                    new Warnings(warnings.recalled(), warnings.held(), lasting));
+        }
+    }
+
+    /** Where the part is according to the chain. */
+    enum Whereabouts {
+        /** On its way to this organisation, by itself. */
+        ARRIVING,
+        /** On its way to this organisation, in a unit. */
+        ARRIVING_IN_UNIT,
+        /** This organisation holds it, or a gate has accepted it and the receipt is on its way to the chain. */
+        HERE,
+        /** Another party holds or expects it, or it was never made. */
+        ELSEWHERE,
+        /** Cancelled or scrapped. */
+        ENDED
+    }
+
+    /** Reasons not to use the part. */
+    record Warnings(boolean recalled, boolean held, List<Reason> lasting) {
+        public Warnings(boolean recalled, boolean held) {
+            this(recalled, held, List.of());
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package com.jitrace.app.supply.decision;
+
+import com.jitrace.app.supply.specification.Measured;
+import java.util.Optional;
+
+/**
+ * A scan as a device sends it.
+ *
+ * @param clientId the device's own id for the scan; a repeated scan gets the first decision
+ * @param seen the scanned text; "" = there is no code on the part
+ * @param at when it was scanned, milliseconds since 1970, UTC
+ * @param offline what the device did with the part by itself
+ */
+public record ScanRequest(
+        Optional<String> clientId, String seen, Optional<Long> at, Optional<Measured> measured, Offline offline) {
+    /** What a device without a network told the clerk. */
+    public enum Offline {
+        NOTHING,
+        LET_IN,
+        PUT_ASIDE
+    }
+
+    /** Most scans in one request. */
+    public static final int SCANS_MAX = 100;
+
+    /** A scan with only the scanned text. */
+    public static ScanRequest of(String seen) {
+        return new ScanRequest(Optional.empty(), seen, Optional.empty(), Optional.empty(), Offline.NOTHING);
+    }
+}

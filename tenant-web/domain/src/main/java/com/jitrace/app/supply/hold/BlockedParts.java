@@ -1,0 +1,83 @@
+package com.jitrace.app.supply.hold;
+
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Finds the items of runs that are held or recalled, in the caller's transaction. */
+public final class BlockedParts {
+    private final Session session;
+    private final List<RecallFlag> recalls;
+    private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
+
+    public BlockedParts(Session session, ReadModel model) {
+        this.session = session;
+        this.recalls = model.recallsInForce(session);
+    }
+
+    /** False when no run of the batch needs to be read. */
+    public boolean mayConcern(String product, String ref) {
+        return !holds(ref).isEmpty()
+                || recalls.stream()
+                        .map(RecallFlag::target)
+                        .anyMatch(one -> Set.of("lot", "unit").contains(one.scope())
+                                || one.target().equals(ref)
+                                || one.target().equals(product));
+    }
+
+    /** Bit 0 is the run's first item. */
+    public BitSet held(String ref, Run run) {
+        BitSet bits = new BitSet();
+        holds(ref).stream()
+                .filter(hold -> hold.target().equals(ref)
+                        || hold.target().equals(run.state().lot()))
+                .forEach(hold -> set(bits, run, hold.first(), hold.last()));
+        return bits;
+    }
+
+    /** Bit 0 is the run's first item. */
+    public BitSet recalled(String product, String ref, Run run) {
+        List<String> units = new Units(session)
+                .around(run.state().unit()).stream().map(PackedUnit::id).toList();
+        BitSet bits = new BitSet();
+        recalls.stream()
+                .filter(recall -> recall.concerns(product, ref, run)
+                        || units.contains(recall.target().target()))
+                .forEach(recall ->
+                        set(bits, run, recall.target().first(), recall.target().last()));
+        return bits;
+    }
+
+    /** Held or recalled. */
+    public BitSet either(String product, String ref, Run run) {
+        BitSet bits = held(ref, run);
+        bits.or(recalled(product, ref, run));
+        return bits;
+    }
+
+    /** Whether pieces without codes are held or recalled, by their lot or their product. */
+    public boolean concernsLot(String product, String lot) {
+        return holds("").stream().anyMatch(hold -> hold.target().equals(lot))
+                || recalls.stream()
+                        .map(recall -> recall.target().target())
+                        .anyMatch(target -> target.equals(lot) || target.equals(product));
+    }
+
+    private List<PartHold.Target> holds(String ref) {
+        return holds.computeIfAbsent(ref, new Holds(session)::targets);
+    }
+
+    private static void set(BitSet bits, Run run, int first, int last) {
+        run.span()
+                .and(new Run.Span(first, last))
+                .ifPresent(both -> bits.set(both.first() - run.first(), both.last() - run.first() + 1));
+    }
+}

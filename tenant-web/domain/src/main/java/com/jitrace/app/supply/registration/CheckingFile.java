@@ -1,0 +1,98 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.capture.Commissioning;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.registration.RecordFault.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks every row of a file of records; the caller has looked up the items. */
+final class CheckingFile {
+    /**
+     * A row that can be written.
+     *
+     * @param deviates whether it deviates from its specification
+     */
+    record Good(int row, PartRecord record, boolean deviates) {}
+
+    record Result(List<Good> good, List<RecordFault> faults) {}
+
+    private final RecordFile file;
+    private final Optional<Assignment> assignment;
+    private final Map<Code, IssuedItem> located;
+    private final String columns;
+    private final Map<String, Integer> firstRow = new HashMap<>();
+    private final List<Good> good = new ArrayList<>();
+    private final List<RecordFault> faults = new ArrayList<>();
+
+    CheckingFile(RecordFile file, Optional<Assignment> assignment, Map<Code, IssuedItem> located) {
+        this.file = file;
+        this.columns = String.join(",", file.header());
+        this.assignment = assignment;
+        this.located = located;
+    }
+
+    static List<Code> codes(RecordFile file) {
+        return file.rows().stream()
+                .flatMap(row -> Commissioning.read(file.code(row)).stream())
+                .toList();
+    }
+
+    Result check() {
+        for (int i = 0; i < file.rows().size(); i++) {
+            row(i + 1, file.rows().get(i));
+        }
+        return new Result(List.copyOf(good), List.copyOf(faults));
+    }
+
+    private void row(int number, List<String> row) {
+        if (!file.isWhole(row)) {
+            fault(number, "", String.join(",", row), Kind.CELLS, columns);
+            return;
+        }
+        Optional<IssuedItem> item = item(number, file.code(row));
+        if (item.isEmpty() || assignment.isEmpty()) {
+            return;
+        }
+        RecordCheck.Result result = new RecordCheck(assignment.get(), number)
+                .check(item.get().ref() + "/" + item.get().index(), file.typed(row));
+        faults.addAll(result.faults());
+        result.record()
+                .ifPresent(record ->
+                        good.add(new Good(number, record, !result.faults().isEmpty())));
+    }
+
+    private Optional<IssuedItem> item(int number, String typed) {
+        Optional<Code> code = Commissioning.read(typed);
+        if (code.isEmpty()) {
+            Kind kind = typed.isEmpty() ? Kind.CODE_MISSING : Kind.CODE_MISTYPED;
+            return fault(number, "code", typed, kind, "");
+        }
+        Integer earlier = firstRow.putIfAbsent(code.get().value(), number);
+        if (earlier != null) {
+            return fault(number, "code", typed, Kind.CODE_TWICE, String.valueOf(earlier));
+        }
+        IssuedItem item = located.get(code.get());
+        if (item == null || assignment.isEmpty()) {
+            return fault(number, "code", typed, Kind.CODE_UNKNOWN, "");
+        }
+        boolean samePart = item.brand().equals(assignment.get().manufacturer())
+                && item.productId().equals(assignment.get().product());
+        if (!samePart) {
+            return fault(number, "code", typed, Kind.OTHER_PART, "");
+        }
+        return assignment.get().mayUse(item.ref())
+                ? Optional.of(item)
+                : fault(number, "code", typed, Kind.CODE_UNKNOWN, "");
+    }
+
+    private Optional<IssuedItem> fault(int row, String column, String value, Kind kind, String expected) {
+        faults.add(new RecordFault(row, column, value, kind, expected));
+        return Optional.empty();
+    }
+}

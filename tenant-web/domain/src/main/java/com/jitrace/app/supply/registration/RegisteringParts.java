@@ -1,0 +1,164 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.capture.Commissioning;
+import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.goods.capture.UncoveredRegion;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.registration.RecordFault.Kind;
+import com.jitrace.app.supply.specification.Measured;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Registers a part or a lot of parts: commissions it on the chain under its code, with the commitment of its record. A part that deviates from the
+ * specification is recorded only on request; the manufacturer's receiving gate then decides about it.
+ */
+@ApplicationScoped
+@Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})
+public class RegisteringParts {
+    /**
+     * What was made.
+     *
+     * @param code of the piece, or of the first piece of a lot
+     * @param pieces number of pieces, in the order of the list of codes; more than one for a lot only
+     * @param serial the maker's number of the piece or lot
+     * @param lot the maker's number of the lot, or ""
+     * @param certificate SHA-256 of the certificate of conformity, or ""
+     */
+    public record Made(String code, int pieces, String serial, String lot, String certificate, Measured measured) {}
+
+    public sealed interface Outcome permits Registered, NotRegistered {}
+
+    /**
+     * On its way to the chain.
+     *
+     * @param subject the item's name, or the items of the lot
+     * @param commitment of the record, as the chain will have it
+     */
+    public record Registered(long submission, String subject, String commitment, List<RecordFault> deviations)
+            implements Outcome {}
+
+    /** Nothing was written. */
+    public record NotRegistered(List<RecordFault> faults) implements Outcome {}
+
+    private final Databases databases;
+    private final Commissioning commissioning;
+    private final Assignments assignments;
+    private final WritingRecords writing;
+    private final CurrentUser user;
+
+    @Inject
+    RegisteringParts(
+            Databases databases,
+            Commissioning commissioning,
+            Assignments assignments,
+            WritingRecords writing,
+            CurrentUser user) {
+        this.databases = databases;
+        this.commissioning = commissioning;
+        this.assignments = assignments;
+        this.writing = writing;
+        this.user = user;
+    }
+
+    /**
+     * Registers a part or a lot.
+     *
+     * @param withDeviations whether to record it although it deviates from the specification
+     */
+    public Outcome register(Made made, Optional<PlaceInput> where, boolean withDeviations) {
+        SignedIn who = user.required();
+        Optional<Code> code = Commissioning.read(made.code());
+        if (code.isEmpty()) {
+            return refused(made.code(), Kind.CODE_MISTYPED);
+        }
+        IssuedItem item =
+                commissioning.locate(who.organisation(), List.of(code.get())).get(code.get());
+        Optional<Assignment> assignment = item == null
+                ? Optional.empty()
+                : assignments
+                        .find(who.organisation(), item.brand(), item.productId())
+                        .filter(found -> found.mayUse(item.ref()));
+        if (item == null || assignment.isEmpty()) {
+            return refused(code.get().value(), Kind.CODE_UNKNOWN);
+        }
+        int most = assignment.get().number().tracing() == Tracing.LOT ? item.batchCount() - item.index() : 1;
+        if (made.pieces() < 1 || made.pieces() > most) {
+            return refused(String.valueOf(made.pieces()), Kind.CELLS);
+        }
+        String subject =
+                item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
+        RecordCheck.Result result = new RecordCheck(assignment.get(), 0)
+                .check(subject, typed(made), made.lot().strip());
+        boolean refuse =
+                result.faults().stream().anyMatch(fault -> !fault.kind().isDeviation() || !withDeviations);
+        return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
+    }
+
+    private Outcome write(SignedIn who, Assignment assignment, RecordCheck.Result result, Optional<PlaceInput> where) {
+        PartRecord record = result.record().orElseThrow();
+        return databases.of(who.organisation(), session -> {
+            writing.alone(session);
+            if (!writing.registered(session, List.of(record)).isEmpty()) {
+                return refused(record.subject(), Kind.REGISTERED_ALREADY);
+            }
+            Optional<UncoveredRegion> uncovered = commissioning.uncovered(session, assignment.role(), where);
+            if (uncovered.isPresent()) {
+                return new NotRegistered(List.of(new RecordFault(
+                        0,
+                        "",
+                        uncovered.get().region(),
+                        Kind.REGION,
+                        uncovered.get().allowedCodes())));
+            }
+            Optional<WritingRecords.Written> written = writing.write(session, who, assignment, List.of(record), where);
+            return written.isEmpty()
+                    ? refused(record.subject(), Kind.CODE_UNKNOWN)
+                    : new Registered(
+                            written.get().row(),
+                            record.subject(),
+                            written.get().commitments().get(0),
+                            result.faults());
+        });
+    }
+
+    private static RecordCheck.Typed typed(Made made) {
+        Map<String, RecordCheck.Cell> cells = new LinkedHashMap<>();
+        made.measured()
+                .values()
+                .forEach((name, value) -> cells.put(name, new RecordCheck.Cell(value.text(), value.unit())));
+        return new RecordCheck.Typed(made.serial().strip(), made.certificate().strip(), cells);
+    }
+
+    private static NotRegistered refused(String value, Kind kind) {
+        return new NotRegistered(List.of(new RecordFault(0, "", value, kind, "")));
+    }
+
+    /** The index of the first of these parts of which this organisation has no record. */
+    public OptionalInt firstUnregistered(Selection.Range parts) {
+        List<WritingRecords.Span> known = databases.of(
+                user.required().organisation(),
+                session -> WritingRecords.registered(
+                        session, new WritingRecords.Span(Sql.ascii(parts.ref()), parts.first(), parts.last())));
+        BitSet registered = new BitSet();
+        known.forEach(span -> registered.set(span.first(), span.last() + 1));
+        int missing = registered.nextClearBit(Math.max(0, parts.first()));
+        return missing <= parts.last() ? OptionalInt.of(missing) : OptionalInt.empty();
+    }
+}

@@ -1,0 +1,44 @@
+package com.jitrace.app.web.console.catalogue;
+
+import com.jitrace.app.goods.media.Picture;
+import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.organisation.account.CurrentUser;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Serves a picture of the signed-in brand, by {@code ?hash=}, for the console. The public address needs the reference of a batch, which may not
+ * exist yet.
+ */
+@WebServlet("/console/picture")
+public class PictureServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Pictures pictures;
+    private final transient CurrentUser user;
+
+    @Inject
+    public PictureServlet(Pictures pictures, CurrentUser user) {
+        this.pictures = pictures;
+        this.user = user;
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Optional<Picture> picture = Optional.ofNullable(request.getParameter("hash"))
+                .flatMap(hash -> pictures.find(user.required().organisation(), hash));
+        if (picture.isEmpty()) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+            return;
+        }
+        byte[] content = picture.get().content();
+        response.setContentType(Picture.MEDIA_TYPE);
+        response.setContentLength(content.length);
+        response.getOutputStream().write(content);
+    }
+}

@@ -1,0 +1,321 @@
+package com.jitrace.app.web.console.catalogue;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.Link;
+import com.jitrace.app.goods.catalogue.Packs;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.RowProblem;
+import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Submissions;
+import jakarta.faces.view.ViewScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Edits the data of one product; they are kept as a draft, or published as a new version. */
+@Named
+@ViewScoped
+public class ProductPage implements Serializable {
+    private static final long serialVersionUID = 1L;
+    private static final int EMPTY_VENDORS = 1;
+
+    @Inject
+    private Catalogue catalogue;
+
+    @Inject
+    private DescribingProducts describing;
+
+    @Inject
+    private PicturesForm pictures;
+
+    @Inject
+    private FilesForm files;
+
+    @Inject
+    private Packs packs;
+
+    @Inject
+    private CurrentUser user;
+
+    @Inject
+    private Submissions submissions;
+
+    @Inject
+    private Shell shell;
+
+    @Inject
+    private ProductDrafts drafts;
+
+    private String id = "";
+    private String gtin = "";
+    private String name = "";
+    private String description = "";
+    private String signs = "";
+    private Map<String, @Nullable String> attributes = new TreeMap<>();
+    private List<VendorRow> vendors = new ArrayList<>();
+    private List<LinkRow> links = new ArrayList<>();
+    private List<TranslationRow> translations = TranslationRow.of(Map.of());
+
+    /** The GTIN of the draft in the form, or "". */
+    private String drafted = "";
+
+    private boolean published;
+    private transient @Nullable List<PackForm> forms;
+
+    public record TypeChoice(String id, String name) {}
+
+    public record VersionRow(int number, String when, String by, String hash, String state, String stateName) {}
+
+    /** Fills the form when the page is opened; an unknown id gives a form for a new product. */
+    public void open() {
+        if (!vendors.isEmpty()) {
+            return;
+        }
+        Optional<Product> known = catalogue.find(user.required().organisation(), id);
+        published = known.isPresent();
+        gtin = known.map(Product::gtin).orElse(shell.parameter("draft"));
+        Optional<ProductData> draft = isEditing() ? drafts.find(gtin) : Optional.empty();
+        drafted = draft.isPresent() ? gtin : "";
+        draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
+        if (gtin.isEmpty() && !shell.parameter("example").isEmpty()) {
+            gtin = describing.firstGtin();
+            name = shell.say("first.example.name");
+            description = shell.say("first.example.description");
+            signs = shell.say("first.example.sign");
+        }
+        addVendor();
+        addLink();
+    }
+
+    private void show(ProductData sheet) {
+        translations = TranslationRow.of(sheet.translations());
+        name = sheet.name();
+        description = sheet.description();
+        signs = String.join("\n", sheet.signs());
+        attributes = new TreeMap<>(sheet.attributes());
+        pictures.show(sheet.pictures());
+        sheet.vendors().forEach(vendor -> vendors.add(VendorRow.of(vendor)));
+        sheet.links().forEach(link -> links.add(LinkRow.of(link)));
+        files.show(sheet.media());
+    }
+
+    public void addVendor() {
+        for (int i = 0; i < EMPTY_VENDORS && vendors.size() < ProductData.VENDORS_MAX; i++) {
+            vendors.add(new VendorRow());
+        }
+    }
+
+    public void addLink() {
+        if (links.size() < ProductData.LINKS_MAX) {
+            links.add(new LinkRow());
+        }
+    }
+
+    /** Link types of the GS1 Web vocabulary, by their names in this language. */
+    public List<TypeChoice> linkTypes() {
+        return Link.TYPES.stream()
+                .map(type -> new TypeChoice(type, shell.say("link.type." + type)))
+                .toList();
+    }
+
+    public @Nullable String save() {
+        return send(describing::take, described -> {
+            drafts.discard(drafted);
+            return shell.go(
+                    "products", described.products() > 0 ? "product.saved" : "products.nothing-new", name.strip());
+        });
+    }
+
+    /** Keeps the form as a draft, and opens that with its preview. */
+    public @Nullable String keep() {
+        return send(describing::keepAsDraft, kept -> {
+            String now = Gtin.read(gtin).orElseThrow().value();
+            if (!now.equals(drafted)) {
+                drafts.discard(drafted);
+            }
+            return shell.go(published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
+        });
+    }
+
+    private @Nullable String send(
+            BiFunction<ProductForm, Map<String, Translation>, DescribingProducts.Import> use,
+            Function<DescribingProducts.Described, String> next) {
+        // also uploads a file that was chosen but not added yet
+        boolean complete = pictures.finish() & files.finish();
+        if (!complete) {
+            return null;
+        }
+        ProductForm draft = new ProductForm(
+                gtin,
+                name,
+                description,
+                filled(),
+                pictures.getHashes(),
+                signs.lines().toList(),
+                vendors.stream().map(VendorRow::draft).toList(),
+                links.stream().map(LinkRow::draft).toList(),
+                files.drafts());
+        DescribingProducts.Import outcome = use.apply(
+                draft,
+                translations.stream()
+                        .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
+        if (outcome instanceof DescribingProducts.Faulty faulty) {
+            faulty.problems().forEach(problem -> shell.refuseAt(field(problem.column()), sentence(problem)));
+            return null;
+        }
+        return next.apply((DescribingProducts.Described) outcome);
+    }
+
+    private static String field(String column) {
+        return column.contains(".") ? "a-" + column.replace('.', '-') : column;
+    }
+
+    /** The attributes with a value; Faces gives null for a list without a selection. */
+    private Map<String, String> filled() {
+        Map<String, String> filled = new TreeMap<>();
+        attributes.forEach((attribute, value) -> {
+            if (value != null && !value.isBlank()) {
+                filled.put(attribute, value.strip());
+            }
+        });
+        return filled;
+    }
+
+    private String sentence(RowProblem problem) {
+        String where = shell.text().has("product.field." + problem.column())
+                ? shell.say("product.field." + problem.column())
+                : attributes().stream()
+                        .filter(form -> form.name().equals(problem.column()))
+                        .map(AttributeForm::label)
+                        .findFirst()
+                        .orElse(problem.column());
+        String advice = shell.text().has(problem.code())
+                ? shell.say(problem.code(), problem.arguments().toArray())
+                : packs.advice(problem, shell.locale()).orElseGet(() -> shell.say("import.unknown-column"));
+        String value = problem.value().isEmpty() ? "" : " “" + problem.value() + "”";
+        return where + value + ": " + advice;
+    }
+
+    public List<PackForm> industries() {
+        if (forms == null) {
+            forms = PackForm.all(packs.all(), shell.locale());
+        }
+        return forms;
+    }
+
+    /** A product is of an industry as soon as it has one of its values. */
+    public boolean isOf(PackForm industry) {
+        return industry.attributes().stream().map(AttributeForm::name).anyMatch(filled()::containsKey);
+    }
+
+    /** The fields of all industry packs, in their order. */
+    public List<AttributeForm> attributes() {
+        return industries().stream().flatMap(pack -> pack.attributes().stream()).toList();
+    }
+
+    public List<VersionRow> versions() {
+        return !published
+                ? List.of()
+                : describing.versions(id).stream()
+                        .map(version -> {
+                            Submissions.Row sent = submissions.of(version.outboxId());
+                            return new VersionRow(
+                                    version.version(),
+                                    shell.minute(version.writtenAt()),
+                                    version.writtenBy(),
+                                    version.sheetHash().substring(0, 12),
+                                    sent.state(),
+                                    sent.stateName());
+                        })
+                        .toList();
+    }
+
+    public boolean isNew() {
+        return !published;
+    }
+
+    /** A published product is read as facts until the person wants to change it. */
+    public boolean isEditing() {
+        return !published || shell.parameter("tab").equals("change");
+    }
+
+    public String drafted() {
+        return drafted;
+    }
+
+    public List<TranslationRow> getTranslations() {
+        return translations;
+    }
+
+    public List<VendorRow> getVendors() {
+        return vendors;
+    }
+
+    public List<LinkRow> getLinks() {
+        return links;
+    }
+
+    public Map<String, @Nullable String> getValues() {
+        return attributes;
+    }
+
+    public String getId() {
+        return id;
+    }
+
+    public void setId(@Nullable String id) {
+        this.id = text(id);
+    }
+
+    public String getGtin() {
+        return gtin;
+    }
+
+    public void setGtin(@Nullable String gtin) {
+        this.gtin = text(gtin);
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = text(name);
+    }
+
+    public String getDescription() {
+        return description;
+    }
+
+    public void setDescription(@Nullable String description) {
+        this.description = text(description);
+    }
+
+    public String getSigns() {
+        return signs;
+    }
+
+    public void setSigns(@Nullable String signs) {
+        this.signs = text(signs);
+    }
+
+    private static String text(@Nullable String typed) {
+        return typed == null ? "" : typed;
+    }
+}

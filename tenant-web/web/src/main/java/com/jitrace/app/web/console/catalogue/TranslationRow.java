@@ -1,0 +1,70 @@
+package com.jitrace.app.web.console.catalogue;
+
+import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.text.Language;
+import java.io.Serializable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A product's words in one language, in the form. */
+public final class TranslationRow implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    private final Language language;
+    private String name;
+    private String description;
+    private String signs;
+
+    private TranslationRow(Language language, Translation words) {
+        this.language = language;
+        name = words.name();
+        description = words.description();
+        signs = String.join("\n", words.signs());
+    }
+
+    /** A row for each language of the pages. */
+    static List<TranslationRow> of(Map<String, Translation> translations) {
+        return Arrays.stream(Language.values())
+                .map(language ->
+                        new TranslationRow(language, translations.getOrDefault(language.tag(), Translation.NONE)))
+                .toList();
+    }
+
+    Translation words() {
+        return new Translation(name, description, signs.lines().toList());
+    }
+
+    public boolean isFilled() {
+        return !words().equals(Translation.NONE);
+    }
+
+    public Language getLanguage() {
+        return language;
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = name == null ? "" : name;
+    }
+
+    public String getDescription() {
+        return description;
+    }
+
+    public void setDescription(@Nullable String description) {
+        this.description = description == null ? "" : description;
+    }
+
+    public String getSigns() {
+        return signs;
+    }
+
+    public void setSigns(@Nullable String signs) {
+        this.signs = signs == null ? "" : signs;
+    }
+}

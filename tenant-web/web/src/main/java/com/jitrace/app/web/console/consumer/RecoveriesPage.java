@@ -1,0 +1,82 @@
+package com.jitrace.app.web.console.consumer;
+
+import com.jitrace.app.consumer.ownership.DecidingRecoveries;
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.RecoveryCase;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.WorkWaiting;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Owners who lost their key and ask the brand for a new one. */
+@Named
+@RequestScoped
+public class RecoveriesPage implements WorkWaiting {
+    private final DecidingRecoveries deciding;
+    private final Shell shell;
+    private @Nullable List<DecidingRecoveries.CaseFile> all;
+
+    @Inject
+    RecoveriesPage(DecidingRecoveries deciding, Shell shell) {
+        this.deciding = deciding;
+        this.shell = shell;
+    }
+
+    public List<DecidingRecoveries.CaseFile> all() {
+        if (all == null) {
+            all = deciding.all();
+        }
+        return all;
+    }
+
+    public String product(DecidingRecoveries.CaseFile file) {
+        return file.item().verdict().product().map(ProductData::name).orElse("");
+    }
+
+    /** What speaks for or against the request. */
+    public String onRecord(DecidingRecoveries.CaseFile file) {
+        Verdict verdict = file.item().verdict();
+        boolean handedOn =
+                verdict.events().stream().anyMatch(event -> event.act().equals("transfer"));
+        return new Wording(verdict, shell.text()).recorded()
+                + (handedOn ? " " + shell.say("recoveries.handed-on") : "");
+    }
+
+    public @Nullable String announce(String id) {
+        return told(deciding.decide(id, true));
+    }
+
+    public @Nullable String decline(String id) {
+        return told(deciding.decide(id, false));
+    }
+
+    private @Nullable String told(OwnerAnswer<RecoveryCase.Stage> answer) {
+        return switch (answer) {
+            case OwnerAnswer.Granted<RecoveryCase.Stage> granted ->
+                shell.go("recoveries", "recoveries." + granted.value());
+            case OwnerAnswer.Refused<RecoveryCase.Stage> first
+            when first.reason() == OwnerRefusal.SECOND_OPERATOR ->
+                shell.go("recoveries", "m.refused." + first.reason());
+            case OwnerAnswer.Refused<RecoveryCase.Stage> refused ->
+                shell.refuse(shell.say("m.refused." + refused.reason()));
+        };
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        long waiting = who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR) ? deciding.waiting() : 0;
+        return waiting == 0
+                ? List.of()
+                : List.of(new Todo(shell.say("recoveries.waiting", waiting), "/console/recoveries.xhtml"));
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.web.console.form;
+
+import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.goods.capture.PlaceInput;
+import com.jitrace.app.text.Language;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The place of an event as typed: a region by its code or name, with or without a city, or only a city whose name exists in one region. */
+public final class PlaceForm {
+    private String region = "";
+    private String city = "";
+
+    /** The texts that the form began with. */
+    private List<String> shown = List.of("", "");
+
+    /** The place; empty when none was typed, or when {@link #unread}. */
+    public Optional<PlaceInput> where() {
+        return new TypedPlace(region, city)
+                .certain()
+                .filter(code -> !hasMovedOn())
+                .flatMap(code -> PlaceInput.read(code, city));
+    }
+
+    public void show(PlaceInput place, Language language) {
+        region = place.region() + " · " + Regions.name(place.region(), language);
+        city = place.city();
+        shown = List.of(region, city);
+    }
+
+    /** Whether the person left the region that was filled in, and typed a city that lies only elsewhere. */
+    private boolean hasMovedOn() {
+        if (region.isBlank() || !region.equals(shown.getFirst()) || city.equals(shown.getLast())) {
+            return false;
+        }
+        List<Cities.City> cities = Cities.called(city);
+        return !cities.isEmpty() && cities.stream().noneMatch(one -> region.startsWith(one.region() + " "));
+    }
+
+    /** The text that was not understood. */
+    public String typed() {
+        return region.isBlank() || hasMovedOn() ? city : region;
+    }
+
+    /** Whether the typed text names no place, or several. */
+    public boolean unread() {
+        boolean typed = !region.isBlank() || !city.isBlank();
+        return typed && where().isEmpty();
+    }
+
+    /** The regions with a city of the typed name, else similar regions; best first. */
+    public List<String> meant() {
+        return new TypedPlace(hasMovedOn() ? "" : region, city).candidates();
+    }
+
+    public String getRegion() {
+        return region;
+    }
+
+    public void setRegion(@Nullable String region) {
+        this.region = region == null ? "" : region;
+    }
+
+    public String getCity() {
+        return city;
+    }
+
+    public void setCity(@Nullable String city) {
+        this.city = city == null ? "" : city;
+    }
+}

@@ -1,0 +1,107 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.capture.PackingIntoCases;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.form.RangeForm;
+import com.jitrace.app.web.console.insight.FilterOption;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Releases the items of a production line, packs them into cases and puts these on a pallet, in one step. */
+@Named
+@RequestScoped
+public class CasesPage {
+    private static final int EACH = 6;
+
+    private final PackingIntoCases packing;
+    private final MovementOutcome outcome;
+    private final Shell shell;
+    private final ListingProducts listing;
+    private @Nullable List<FilterOption> orders;
+    private final RangeForm range = new RangeForm();
+    private final PlaceForm place = new PlaceForm();
+    private String lot = "";
+    private int each = EACH;
+    private boolean pallet = true;
+
+    @Inject
+    CasesPage(PackingIntoCases packing, MovementOutcome outcome, Shell shell, ListingProducts listing) {
+        this.listing = listing;
+        this.packing = packing;
+        this.outcome = outcome;
+        this.shell = shell;
+    }
+
+    public @Nullable String pack() {
+        if (place.unread()) {
+            return outcome.noPlace(place);
+        }
+        PackingIntoCases.Outcome done =
+                packing.pack(new PackingIntoCases.Line(range.selection(), lot.trim(), each, pallet), place.where());
+        if (done instanceof PackingIntoCases.Packed packed) {
+            return packed.pallet().isEmpty()
+                    ? shell.go("units", "cases.packed", packed.items(), packed.cases())
+                    : shell.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
+        }
+        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) done;
+        return outcome.tell("units", "pack", new Recorded.NotRecorded(stopped.troubles()));
+    }
+
+    /** The orders for choosing, with their items that are not released. */
+    public List<FilterOption> orders() {
+        if (orders == null) {
+            Map<String, ListingProducts.Unreleased> free = listing.unreleased();
+            orders = listing.certifiedOrders().stream()
+                    .map(one -> new FilterOption(
+                            one.ref(), one.ref() + " · " + one.product() + " · " + words(free.get(one.ref()))))
+                    .toList();
+        }
+        return orders;
+    }
+
+    private String words(ListingProducts.@Nullable Unreleased free) {
+        return free == null
+                ? shell.say("cases.none-free")
+                : shell.say("cases.free", Numbers.of(free.first(), free.last()), free.others());
+    }
+
+    public RangeForm getRange() {
+        return range;
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = lot == null ? "" : lot;
+    }
+
+    public int getEach() {
+        return each;
+    }
+
+    public void setEach(int each) {
+        this.each = each;
+    }
+
+    public boolean isPallet() {
+        return pallet;
+    }
+
+    public void setPallet(boolean pallet) {
+        this.pallet = pallet;
+    }
+}

@@ -1,0 +1,135 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.code.CodeDownload;
+import com.jitrace.app.goods.code.FetchingCodeExports;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Exported codes, their download links, and the log of downloads. */
+@Named
+@RequestScoped
+public class CodeExportsPage {
+    private final FetchingCodeExports fetching;
+    private final CurrentUser user;
+    private final Shell shell;
+    private @Nullable List<Row> rows;
+    private @Nullable List<Download> downloads;
+    private String link = "";
+
+    @Inject
+    CodeExportsPage(FetchingCodeExports fetching, CurrentUser user, Shell shell) {
+        this.fetching = fetching;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    /**
+     * An approved export.
+     *
+     * @param ready whether the file can be downloaded
+     */
+    public record Row(
+            String job,
+            String what,
+            String when,
+            String state,
+            String stateName,
+            String advice,
+            boolean ready,
+            String sha256,
+            String until) {}
+
+    public record Download(String batch, String file, String who, String when, int rows, String sha256) {}
+
+    /** Whether the user can cancel codes. */
+    public boolean isAdmin() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public List<Row> all() {
+        if (rows == null) {
+            rows = fetching.exports().stream()
+                    .filter(job -> isShown(job.subject()))
+                    .map(this::row)
+                    .toList();
+        }
+        return rows;
+    }
+
+    /** Creates a link, which is shown only in this answer. */
+    public @Nullable String makeLink(String job) {
+        FetchingCodeExports.Linking outcome = fetching.link(job);
+        if (outcome instanceof FetchingCodeExports.Linked made) {
+            link = "/api/v1/exports/links/" + made.token();
+
+            return null;
+        }
+        return shell.refuse(shell.say(
+                outcome instanceof FetchingCodeExports.TooMany ? "export.too-many-links" : "export.gone",
+                FetchingCodeExports.LINKS_MAX));
+    }
+
+    /** The link that was just made, or "". */
+    public String link() {
+        return link;
+    }
+
+    public List<Download> downloads() {
+        if (downloads == null) {
+            downloads = fetching.downloads().stream()
+                    .filter(one -> isShown(one.ref()))
+                    .map(this::download)
+                    .toList();
+        }
+        return downloads;
+    }
+
+    /** The page of an order shows only its own files. */
+    private boolean isShown(String ref) {
+        return shell.parameter("batch").isEmpty() || shell.parameter("batch").equals(ref);
+    }
+
+    private Download download(CodeDownload row) {
+        return new Download(
+                row.ref(), row.fileName(), row.accountName(), shell.minute(row.at()), row.rowsGiven(), row.sha256());
+    }
+
+    private Row row(Job job) {
+        String state = job.state().name().toLowerCase(Locale.ROOT);
+        Optional<Job.Result> file = job.result();
+        return new Row(
+                job.id(),
+                what(job),
+                shell.minute(job.createdAt()),
+                state,
+                shell.say("job.state." + state),
+                job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument()),
+                file.isPresent(),
+                file.map(Job.Result::sha256).orElse(""),
+                file.map(Job.Result::until).map(shell::minute).orElse(""));
+    }
+
+    /** For example: 500 codes of batch 7F3KQ, items 1–500. */
+    private String what(Job job) {
+        var asked = job.parameters();
+        int first = Math.toIntExact(asked.whole("first"));
+        int last = Math.toIntExact(asked.whole("last"));
+        boolean labels = !asked.text("format").equals("CSV");
+        boolean secret = !labels && (asked.get("secret").isEmpty() || asked.whole("secret") == 1);
+        return shell.say("export.what", last - first + 1, asked.text("batch"), Numbers.of(first, last)) + " · "
+                + shell.say(
+                        labels
+                                ? "export." + asked.text("format").toLowerCase(Locale.ROOT)
+                                : secret ? "export.csv" : "export.print");
+    }
+}

@@ -1,0 +1,57 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.capture.CorrectingRecords;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Takes back a record. It needs a typed confirmation, because entries on the chain cannot be deleted. */
+@Named
+@RequestScoped
+public class CorrectionForm {
+    private final CorrectingRecords correcting;
+    private final MovementOutcome outcome;
+    private final Shell shell;
+    private final PlaceForm place = new PlaceForm();
+    private long submission;
+    private String confirmation = "";
+
+    @Inject
+    CorrectionForm(CorrectingRecords correcting, MovementOutcome outcome, Shell shell) {
+        this.correcting = correcting;
+        this.outcome = outcome;
+        this.shell = shell;
+    }
+
+    public @Nullable String correct() {
+        if (!confirmation.trim().equalsIgnoreCase(shell.say("goods.confirm-word"))) {
+            return shell.refuseAt("confirmation", shell.say("goods.not-confirmed"));
+        }
+        return place.unread()
+                ? outcome.noPlace(place)
+                : outcome.tell("goods", "correct", correcting.correct(submission, place.where()));
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public long getSubmission() {
+        return submission;
+    }
+
+    public void setSubmission(long submission) {
+        this.submission = submission;
+    }
+
+    public String getConfirmation() {
+        return confirmation;
+    }
+
+    public void setConfirmation(@Nullable String confirmation) {
+        this.confirmation = confirmation == null ? "" : confirmation;
+    }
+}

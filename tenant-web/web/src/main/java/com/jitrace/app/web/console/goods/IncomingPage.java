@@ -1,0 +1,158 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.capture.DeliveryComparison;
+import com.jitrace.app.goods.capture.Discrepancy;
+import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.goods.capture.ReceivingGoods;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Receives a delivery: count it, see what is missing, surplus or unknown, and receive the rest. */
+@Named
+@RequestScoped
+public class IncomingPage {
+    private final ReceivingGoods receiving;
+    private final Shell shell;
+
+    @Inject
+    private MovementOutcome outcome;
+
+    @Inject
+    private LastPlaces places;
+
+    private String codes = "";
+    private String damaged = "";
+    private String missing = "";
+    private final PlaceForm place = new PlaceForm();
+    private boolean observe;
+    private @Nullable DeliveryComparison comparison;
+
+    @Inject
+    IncomingPage(ReceivingGoods receiving, Shell shell) {
+        this.receiving = receiving;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+    }
+
+    public record Row(String kind, String subject, int items) {}
+
+    /** Compares the scanned pieces, and fills in the missing ones so that the user sees what will be reported to the sender. */
+    public @Nullable String compare() {
+        comparison = receiving.compare(typed(), lines(damaged));
+        missing = comparison.differences().stream()
+                .filter(one -> one.kind() == DeliveryComparison.Kind.MISSING)
+                .map(one -> Numbers.forPeople(one.subject()))
+                .collect(Collectors.joining("\n"));
+        return null;
+    }
+
+    public @Nullable String receive() {
+        if (place.unread()) {
+            return outcome.noPlace(place);
+        }
+        place.where().ifPresent(places::keep);
+        ReceivingGoods.Count count = new ReceivingGoods.Count(typed(), lines(damaged), lines(missing), observe);
+        ReceivingGoods.Receipt receipt = receiving.receive(count, place.where());
+        if (receipt instanceof ReceivingGoods.Received received) {
+            return received.reported() == 0
+                    ? shell.go("incoming", "goods.recorded.receive", received.items())
+                    : shell.go("incoming", "delivery.received", received.items(), received.reported());
+        }
+        return outcome.tell(
+                "incoming", "receive", new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).troubles()));
+    }
+
+    /** The scanned texts; scanners may put several codes into one line. */
+    private List<String> typed() {
+        return codes.lines()
+                .flatMap(line -> Numbers.isStretch(line) ? Stream.of(line) : Stream.of(line.split("[\\s,;]+")))
+                .filter(one -> !one.isBlank())
+                .map(Numbers::fromPeople)
+                .toList();
+    }
+
+    /** Reads one text from each line: a code, a case's number, or items of a batch counted from 1. */
+    private static List<String> lines(String text) {
+        return text.lines()
+                .flatMap(line -> Stream.of(line.split("[,;]")))
+                .filter(one -> !one.isBlank())
+                .map(Numbers::fromPeople)
+                .toList();
+    }
+
+    public boolean isCompared() {
+        return comparison != null;
+    }
+
+    public int there() {
+        return comparison == null ? 0 : comparison.count();
+    }
+
+    public List<Row> differences() {
+        return comparison == null
+                ? List.of()
+                : comparison.differences().stream()
+                        .map(one -> new Row(
+                                shell.say("difference." + one.kind().name()), subject(one.subject()), one.items()))
+                        .toList();
+    }
+
+    /** The subject of a difference, with items counted from 1. */
+    public String subject(String subject) {
+        return Numbers.forPeople(subject);
+    }
+
+    public List<Discrepancy> kept() {
+        return receiving.discrepancies();
+    }
+
+    public String getCodes() {
+        return codes;
+    }
+
+    public void setCodes(@Nullable String codes) {
+        this.codes = codes == null ? "" : codes;
+    }
+
+    public String getDamaged() {
+        return damaged;
+    }
+
+    public void setDamaged(@Nullable String damaged) {
+        this.damaged = damaged == null ? "" : damaged;
+    }
+
+    public String getMissing() {
+        return missing;
+    }
+
+    public void setMissing(@Nullable String missing) {
+        this.missing = missing == null ? "" : missing;
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public boolean isObserve() {
+        return observe;
+    }
+
+    public void setObserve(boolean observe) {
+        this.observe = observe;
+    }
+}

@@ -1,0 +1,99 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.capture.Hindrance;
+import com.jitrace.app.goods.capture.NamedGoods;
+import com.jitrace.app.goods.capture.Obstacle;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.RefusedRecords;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the result of a movement: the number of recorded items, or the obstacles with the goods concerned. */
+@RequestScoped
+public class MovementOutcome {
+    private static final int TROUBLES_SHOWN_MAX = 10;
+
+    private final Shell shell;
+    private final Phrases phrases;
+
+    @Inject
+    MovementOutcome(Shell shell, Phrases phrases) {
+        this.shell = shell;
+        this.phrases = phrases;
+    }
+
+    /** Goes to the page with a message about the act, or stays and shows what is wrong. */
+    public @Nullable
+    String tell(String page, String act, Recorded recorded) {
+        if (recorded instanceof Recorded.Waiting waiting) {
+            return shell.go(page, "goods.recorded." + act, waiting.items());
+        }
+        Recorded.NotRecorded not = (Recorded.NotRecorded) recorded;
+        not.troubles().stream().limit(TROUBLES_SHOWN_MAX).forEach(this::show);
+        int more = not.troubles().size() - TROUBLES_SHOWN_MAX;
+        return more > 0 ? shell.refuse(shell.say("goods.more-troubles", more)) : null;
+    }
+
+    private void show(Recorded.Trouble trouble) {
+        if (trouble.region().isPresent()) {
+            shell.refuseAt(shell.parameter("place-field"), sentence(trouble));
+        } else {
+            shell.refuse(sentence(trouble));
+        }
+    }
+
+    private String sentence(Recorded.Trouble trouble) {
+        return trouble.hindrance()
+                .map(this::sentence)
+                .orElseGet(() -> (trouble.subject().isEmpty() ? "" : shell.items(trouble.subject()) + ": ")
+                        + trouble.sentence(shell.text()));
+    }
+
+    private String sentence(Hindrance hindrance) {
+        String other = hindrance.why() == Obstacle.UNDER_WAY ? phrases.party(hindrance.other()) : hindrance.other();
+        return shell.say(
+                hindrance.why().code(),
+                name(hindrance.goods()),
+                hindrance.goods().count(),
+                other,
+                hindrance.remedy());
+    }
+
+    /** The validators' finding about the goods, as a sentence. */
+    String sentence(RefusedRecords.Said said) {
+        return shell.say(
+                said.some() ? "goods.said-some" : "goods.said",
+                name(said.goods()),
+                shell.say("goods.said." + said.finding().name()));
+    }
+
+    /** The goods in words, with items counted from 1. */
+    private String name(NamedGoods goods) {
+        if (!goods.isItems()) {
+            return shell.say("goods.named-unit", goods.unit());
+        }
+        return shell.say(
+                goods.count() == 1 ? "goods.named-item" : "goods.named-items",
+                goods.ref(),
+                String.valueOf(goods.first() + 1),
+                String.valueOf(goods.last() + 1));
+    }
+
+    /** Shows that the place is unknown, with similar ones. */
+    public @Nullable
+    String noPlace(PlaceForm place) {
+        String near = place.meant().stream()
+                .map(code -> code + " · " + Regions.name(code, shell.text().language()))
+                .collect(Collectors.joining("; "));
+        String typed = place.typed();
+        return shell.refuseAt(
+                shell.parameter("place-field"),
+                near.isEmpty() ? shell.say("goods.place-unknown", typed) : shell.say("goods.place-which", typed, near));
+    }
+}

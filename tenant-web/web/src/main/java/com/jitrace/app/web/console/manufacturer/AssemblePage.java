@@ -1,0 +1,217 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.goods.capture.AssemblyRecorder;
+import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.capture.Selection;
+import com.jitrace.app.supply.assembly.AsBuilt;
+import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.CheckingItems;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The page for assembling items: scan the item and its parts, see what is missing or wrong, and record it. It works with scanners that act as
+ * keyboards.
+ */
+@Named
+@RequestScoped
+public class AssemblePage {
+    private final AssemblingItems assembling;
+    private final TraceNames names;
+    private final Shell shell;
+
+    @Inject
+    private MovementOutcome outcome;
+
+    @Inject
+    private CheckingItems checking;
+
+    @Inject
+    private LastPlaces places;
+
+    private String checked = "";
+    private String words = "";
+    private String item = "";
+    private String parts = "";
+    private String counted = "";
+    private boolean moreFollows;
+    private final PlaceForm place = new PlaceForm();
+    private @Nullable AsBuilt built;
+
+    @Inject
+    AssemblePage(AssemblingItems assembling, TraceNames names, Shell shell) {
+        this.assembling = assembling;
+        this.names = names;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+    }
+
+    public record Row(String part, long wanted, long inside, long added, long missing) {}
+
+    /** Why the item cannot be built, and what to do. */
+    public record Fault(String subject, String sentence) {}
+
+    public @Nullable String compare() {
+        scanned().ifPresent(scanned -> built = assembling.compare(scanned, !moreFollows));
+        return null;
+    }
+
+    public @Nullable String assemble() {
+        return record("assemble", scanned -> assembling.assemble(scanned, !moreFollows, place.where()));
+    }
+
+    public @Nullable String takeOut() {
+        return record("disassemble", scanned -> assembling.takeOut(scanned, place.where()));
+    }
+
+    /** Records the scanned parts as scrapped. */
+    public @Nullable String scrap() {
+        return words.isBlank()
+                ? shell.refuseAt("why", shell.say("receiving.words"))
+                : record("destroy", scanned -> assembling.scrap(scanned.parts(), words, place.where()));
+    }
+
+    /** Records the final check of built items. */
+    public @Nullable String release() {
+        List<String> codes = Selection.Codes.of(checked).typed();
+        List<Recorded.Trouble> troubles = checking.release(codes, words);
+        return troubles.isEmpty()
+                ? shell.go("assemble", "assembly.checked")
+                : outcome.tell("assemble", "release", new Recorded.NotRecorded(troubles));
+    }
+
+    /** The same result with the names of part numbers in place of their ids. */
+    private Recorded named(Recorded recorded) {
+        return recorded instanceof Recorded.NotRecorded not
+                ? new Recorded.NotRecorded(not.troubles().stream()
+                        .map(one -> new Recorded.Trouble(
+                                one.subject().matches("[0-9a-f]{32}") ? names.product(one.subject()) : one.subject(),
+                                one.code(),
+                                one.hindrance()))
+                        .toList())
+                : recorded;
+    }
+
+    private @Nullable String record(
+            String act, java.util.function.Function<AssemblingItems.Scanned, Recorded> recording) {
+        if (place.unread()) {
+            return outcome.noPlace(place);
+        }
+        place.where().ifPresent(places::keep);
+        Optional<AssemblingItems.Scanned> scanned = scanned();
+        return scanned.isEmpty() ? null : outcome.tell("assemble", act, named(recording.apply(scanned.get())));
+    }
+
+    /** Reads one lot and quantity from each line; shows the first unreadable line as a fault. */
+    private Optional<AssemblingItems.Scanned> scanned() {
+        List<AssemblyRecorder.Amount> amounts = new ArrayList<>();
+        for (String line :
+                counted.isBlank() ? List.<String>of() : counted.lines().toList()) {
+            String[] words = line.trim().split("\\s+(?=\\S+$)");
+            if (words.length != 2 || !words[1].matches("[1-9][0-9]{0,6}")) {
+                shell.refuse(shell.say("assembly.counted-line", line.trim()));
+                return Optional.empty();
+            }
+            amounts.add(new AssemblyRecorder.Amount(words[0], Long.parseLong(words[1])));
+        }
+        List<String> codes = parts.isBlank() ? List.of() : List.of(parts.trim().split("[\\s,]+"));
+        return Optional.of(new AssemblingItems.Scanned(item.trim(), codes, amounts));
+    }
+
+    public boolean isCompared() {
+        return built != null;
+    }
+
+    public boolean isReady() {
+        return built != null && built.troubles().isEmpty();
+    }
+
+    public List<Row> rows() {
+        return built == null
+                ? List.of()
+                : built.lines().stream()
+                        .map(line -> new Row(
+                                names.product(line.designed().part()),
+                                line.designed().quantity(),
+                                line.inside(),
+                                line.added(),
+                                line.missing()))
+                        .toList();
+    }
+
+    public List<Fault> faults() {
+        return built == null
+                ? List.of()
+                : built.troubles().stream()
+                        .map(trouble ->
+                                new Fault(shell.items(names.product(trouble.subject())), shell.say(trouble.code())))
+                        .toList();
+    }
+
+    public String getItem() {
+        return item;
+    }
+
+    public void setItem(@Nullable String item) {
+        this.item = item == null ? "" : item;
+    }
+
+    public String getParts() {
+        return parts;
+    }
+
+    public void setParts(@Nullable String parts) {
+        this.parts = parts == null ? "" : parts;
+    }
+
+    public String getCounted() {
+        return counted;
+    }
+
+    public void setCounted(@Nullable String counted) {
+        this.counted = counted == null ? "" : counted;
+    }
+
+    public boolean isMoreFollows() {
+        return moreFollows;
+    }
+
+    public void setMoreFollows(boolean moreFollows) {
+        this.moreFollows = moreFollows;
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public String getChecked() {
+        return checked;
+    }
+
+    public void setChecked(@Nullable String checked) {
+        this.checked = checked == null ? "" : checked;
+    }
+
+    public String getWords() {
+        return words;
+    }
+
+    public void setWords(@Nullable String words) {
+        this.words = words == null ? "" : words;
+    }
+}

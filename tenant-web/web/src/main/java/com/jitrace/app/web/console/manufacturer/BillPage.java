@@ -1,0 +1,154 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.supply.assembly.Bill;
+import com.jitrace.app.supply.assembly.DesigningProducts;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Edits a product's bill of material several lines at a time; every save is a new version. */
+@Named
+@RequestScoped
+public class BillPage {
+    private static final int FURTHER_LINES = 5;
+
+    private final DesigningProducts designing;
+    private final TraceNames names;
+    private final Shell shell;
+    private String product = "";
+    private final BillLineForm first = new BillLineForm();
+    private final List<BillLineForm> further =
+            Stream.generate(BillLineForm::new).limit(FURTHER_LINES).toList();
+    private boolean shown;
+    private @Nullable Optional<Bill> bill;
+
+    @Inject
+    BillPage(DesigningProducts designing, TraceNames names, Shell shell) {
+        this.designing = designing;
+        this.names = names;
+        this.shell = shell;
+    }
+
+    /**
+     * A line of the bill.
+     *
+     * @param followed whether the built-in pieces are recorded, without which the product's page cannot show them
+     */
+    public record Row(String part, String name, long quantity, String tracing, boolean followed, boolean shown) {}
+
+    @PostConstruct
+    void begin() {
+        product = shell.parameter("product");
+    }
+
+    private Optional<Bill> bill() {
+        if (bill == null) {
+            bill = product.isEmpty() ? Optional.empty() : designing.find(product);
+        }
+        return bill;
+    }
+
+    public boolean isKnown() {
+        return bill().isPresent();
+    }
+
+    public int version() {
+        return bill().map(Bill::version).orElse(0);
+    }
+
+    public String name() {
+        return names.product(product);
+    }
+
+    public List<Row> rows() {
+        return bill().map(Bill::lines).orElse(List.of()).stream()
+                .map(line -> new Row(
+                        line.part(),
+                        names.product(line.part()),
+                        line.quantity(),
+                        shell.say("tracing." + line.tracing().name()),
+                        line.tracing() != Tracing.NONE,
+                        line.shown()))
+                .toList();
+    }
+
+    public Tracing[] tracings() {
+        return Tracing.values();
+    }
+
+    /** Adds the lines as one version; each replaces the one with the same part number. */
+    public @Nullable String save() {
+        List<Bill.Line> added = new ArrayList<>();
+        for (BillLineForm form : Stream.concat(
+                        Stream.of(first),
+                        further.stream().filter(one -> !one.getPart().isEmpty()))
+                .toList()) {
+            Optional<Bill.Line> line = form.line(shown);
+            if (line.isEmpty()) {
+                return shell.refuse(shell.say("assembly.quantity"));
+            }
+            added.add(line.get());
+        }
+        List<Bill.Line> lines = new ArrayList<>(bill().map(Bill::lines).orElse(List.of()));
+        lines.removeIf(line -> added.stream().anyMatch(one -> one.part().equals(line.part())));
+        lines.addAll(added);
+        return save(lines);
+    }
+
+    /** Shows the part on the product's page, or hides it there. */
+    public @Nullable String turn(String turned) {
+        return save(bill().map(Bill::lines).orElse(List.of()).stream()
+                .map(line -> line.part().equals(turned) ? line.shown(!line.shown()) : line)
+                .toList());
+    }
+
+    public @Nullable String remove(String gone) {
+        return save(without(gone));
+    }
+
+    private List<Bill.Line> without(String gone) {
+        return new ArrayList<>(bill().map(Bill::lines).orElse(List.of()).stream()
+                .filter(line -> !line.part().equals(gone))
+                .toList());
+    }
+
+    private @Nullable String save(List<Bill.Line> lines) {
+        DesigningProducts.Saving saving = designing.save(product, lines);
+        if (saving instanceof DesigningProducts.NotSaved not) {
+            return shell.refuse(shell.say(not.code()));
+        }
+        return shell.go(
+                        "bill",
+                        "bill.saved",
+                        ((DesigningProducts.Saved) saving).bill().version()) + "&product=" + product;
+    }
+
+    public String getProduct() {
+        return product;
+    }
+
+    public BillLineForm getFirst() {
+        return first;
+    }
+
+    public List<BillLineForm> getFurther() {
+        return further;
+    }
+
+    public boolean isShown() {
+        return shown;
+    }
+
+    public void setShown(boolean shown) {
+        this.shown = shown;
+    }
+}

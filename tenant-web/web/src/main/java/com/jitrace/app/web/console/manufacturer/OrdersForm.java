@@ -1,0 +1,145 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.supply.purchasing.OrderingParts;
+import com.jitrace.app.supply.purchasing.PartOrder;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Orders of parts: the manufacturer places and cancels them, the supplier answers with a day. */
+@Named
+@RequestScoped
+public class OrdersForm {
+    private String supply = "";
+    private String number = "";
+    private String pieces = "";
+    private String day = "";
+    private @Nullable List<PartOrder> rows;
+
+    private final OrderingParts ordering;
+    private final Allotting allotting;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    OrdersForm(OrderingParts ordering, Allotting allotting, Here here, Shell shell) {
+        this.ordering = ordering;
+        this.allotting = allotting;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public boolean isSuppliersSide() {
+        return here.page().equals("deliveries");
+    }
+
+    public List<PartOrder> rows() {
+        if (rows == null) {
+            rows = isSuppliersSide() ? ordering.received() : ordering.placed();
+        }
+        return rows;
+    }
+
+    public ListPage<PartOrder> page() {
+        return ListPage.of(rows(), here.pageNumber());
+    }
+
+    public List<SelectItem> supplies() {
+        return allotting.all().stream()
+                .sorted(Comparator.comparing(Allotting.Row::part))
+                .map(one -> new SelectItem(
+                        new PartOrder.Key(one.party(), one.product(), "").written(),
+                        one.part() + " · " + one.supplier()))
+                .toList();
+    }
+
+    /** The style of an order's badge. */
+    public String look(PartOrder order) {
+        return switch (order.state()) {
+            case LATE -> "late";
+            case ORDERED, CONFIRMED -> "way";
+            case DELIVERED -> "ok";
+            case CANCELLED -> "";
+        };
+    }
+
+    /** The order that the open dialog is about. */
+    public PartOrder.Key chosen() {
+        return PartOrder.Key.read(here.text("row"));
+    }
+
+    public @Nullable String order() {
+        int count = pieces.strip().matches("[0-9]{1,9}") ? Integer.parseInt(pieces.strip()) : 0;
+        return tell(
+                onDay(due -> ordering.order(PartOrder.Key.read(supply + number.strip()), count, due)),
+                "purchasing.placed");
+    }
+
+    public @Nullable String cancel() {
+        return tell(ordering.cancel(chosen()), "purchasing.cancelled");
+    }
+
+    public @Nullable String promise() {
+        OrderingParts.Outcome outcome = onDay(promised -> ordering.promise(chosen(), promised));
+        boolean late =
+                ordering.received().stream().anyMatch(order -> order.key().equals(chosen()) && order.isPromisedLate());
+        return tell(outcome, late ? "purchasing.promised-late" : "purchasing.promised");
+    }
+
+    private OrderingParts.Outcome onDay(Function<LocalDate, OrderingParts.Outcome> change) {
+        try {
+            return change.apply(LocalDate.parse(day.strip()));
+        } catch (DateTimeParseException unreadable) {
+            return OrderingParts.Outcome.DAY;
+        }
+    }
+
+    private @Nullable String tell(OrderingParts.Outcome outcome, String done) {
+        return outcome == OrderingParts.Outcome.DONE
+                ? shell.go(here.page(), done)
+                : shell.refuse(shell.say("purchasing.not." + outcome));
+    }
+
+    public String getSupply() {
+        return supply;
+    }
+
+    public void setSupply(@Nullable String supply) {
+        this.supply = supply == null ? "" : supply;
+    }
+
+    public String getNumber() {
+        return number;
+    }
+
+    public void setNumber(@Nullable String number) {
+        this.number = number == null ? "" : number;
+    }
+
+    public String getPieces() {
+        return pieces;
+    }
+
+    public void setPieces(@Nullable String pieces) {
+        this.pieces = pieces == null ? "" : pieces;
+    }
+
+    public String getDay() {
+        return day;
+    }
+
+    public void setDay(@Nullable String day) {
+        this.day = day == null ? "" : day;
+    }
+}

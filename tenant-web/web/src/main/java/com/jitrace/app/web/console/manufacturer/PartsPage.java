@@ -1,0 +1,192 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.supply.part.Specifying;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.supply.specification.SpecificationText;
+import com.jitrace.app.web.console.insight.ProductList;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Manages a manufacturer's part numbers, their specifications, and the suppliers' allotments of codes. */
+@Named
+@RequestScoped
+public class PartsPage {
+    private final Specifying specifying;
+    private final Allotting allotting;
+    private final ProductList catalogue;
+    private final CurrentUser user;
+    private final Shell shell;
+
+    @Inject
+    private Partners partners;
+
+    private String product = "";
+    private String tracing = Tracing.PIECE.name();
+    private String characteristics = "";
+    private String party = "";
+    private String part = "";
+    private long codes = 1_000;
+    private @Nullable List<Specifying.Row> rows;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    PartsPage(Specifying specifying, Allotting allotting, ProductList catalogue, CurrentUser user, Shell shell) {
+        this.specifying = specifying;
+        this.allotting = allotting;
+        this.catalogue = catalogue;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    /** Fills the form with the part number in the address. */
+    @PostConstruct
+    void begin() {
+        specifying.find(shell.parameter("id")).ifPresent(row -> {
+            product = row.product().id();
+            tracing = row.number().tracing().name();
+            characteristics =
+                    SpecificationText.write(row.specification().specification().characteristics());
+        });
+    }
+
+    /** Whether the user can grant codes. */
+    public boolean isAdmin() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public List<Specifying.Row> parts() {
+        if (rows == null) {
+            rows = specifying.all();
+        }
+        return rows;
+    }
+
+    public List<SelectItem> products() {
+        return catalogue.names().stream()
+                .map(one -> new SelectItem(one.id(), one.name()))
+                .toList();
+    }
+
+    public List<SelectItem> tracings() {
+        return Arrays.stream(Tracing.values())
+                .map(one -> new SelectItem(one.name(), shell.say("part.tracing." + one.name())))
+                .toList();
+    }
+
+    public List<SelectItem> traced() {
+        return parts().stream()
+                .filter(row -> row.number().tracing() != Tracing.NONE)
+                .map(row -> new SelectItem(row.product().id(), row.product().name()))
+                .toList();
+    }
+
+    public List<SelectItem> suppliers() {
+        return partners.all(user.required().organisation()).stream()
+                .map(one -> new SelectItem(one.partyId(), one.name()))
+                .toList();
+    }
+
+    public List<Allotting.Row> allotments() {
+        return allotting.all();
+    }
+
+    public @Nullable String specify() {
+        SpecificationText.Reading reading = SpecificationText.read(characteristics);
+        if (reading instanceof SpecificationText.Unread unread) {
+            return shell.refuse(shell.say("part.line-unread", unread.line()));
+        }
+        Optional<Tracing> chosen = Tracing.named(tracing);
+        Optional<Specification> specification = specification((SpecificationText.Read) reading);
+        if (chosen.isEmpty() || specification.isEmpty()) {
+            return shell.refuse(shell.say("part.specification-bad"));
+        }
+        Specifying.Outcome outcome = specifying.specify(product, chosen.get(), specification.get());
+        return outcome instanceof Specifying.Specified specified
+                ? shell.go("parts", "part.specified", specified.version())
+                : shell.refuse(shell.say("part.unknown"));
+    }
+
+    /** The typed characteristics with the documents of the present version, which this form does not change. */
+    private Optional<Specification> specification(SpecificationText.Read read) {
+        try {
+            return Optional.of(new Specification(
+                    read.characteristics(),
+                    specifying
+                            .find(product)
+                            .map(row -> row.specification().specification().attachments())
+                            .orElse(List.of())));
+        } catch (IllegalArgumentException twice) {
+            return Optional.empty(); // duplicate names or too many characteristics
+        }
+    }
+
+    public @Nullable String grant() {
+        Allotting.Outcome outcome = allotting.grant(party, part, codes);
+        if (outcome instanceof Allotting.NotGranted not) {
+            return shell.refuse(shell.say(not.code(), not.argument()));
+        }
+        Allotting.Granted granted = (Allotting.Granted) outcome;
+        return shell.go("parts", "part.granted", granted.granted(), granted.drawn());
+    }
+
+    public String getProduct() {
+        return product;
+    }
+
+    public void setProduct(@Nullable String product) {
+        this.product = product == null ? "" : product;
+    }
+
+    public String getTracing() {
+        return tracing;
+    }
+
+    public void setTracing(@Nullable String tracing) {
+        this.tracing = tracing == null ? "" : tracing;
+    }
+
+    public String getCharacteristics() {
+        return characteristics;
+    }
+
+    public void setCharacteristics(@Nullable String characteristics) {
+        this.characteristics = characteristics == null ? "" : characteristics;
+    }
+
+    public String getParty() {
+        return party;
+    }
+
+    public void setParty(@Nullable String party) {
+        this.party = party == null ? "" : party;
+    }
+
+    public String getPart() {
+        return part;
+    }
+
+    public void setPart(@Nullable String part) {
+        this.part = part == null ? "" : part;
+    }
+
+    public long getCodes() {
+        return codes;
+    }
+
+    public void setCodes(long codes) {
+        this.codes = codes;
+    }
+}

@@ -1,0 +1,61 @@
+package com.jitrace.app.web.console.quality;
+
+import com.jitrace.app.supply.recall.AnsweringRecalls;
+import com.jitrace.app.supply.recall.RecallProgress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a distributor or supplier tell brands what it did with recalled goods. */
+@Named
+@RequestScoped
+public class QuestionsPage {
+    private static final Pattern ANSWER = Pattern.compile("([0-9a-f]{32}) ([0-9]{1,18}) (HELD|BACK)");
+
+    private final AnsweringRecalls answering;
+    private final Shell shell;
+    private @Nullable List<AnsweringRecalls.HolderQuestion> questions;
+
+    @Inject
+    QuestionsPage(AnsweringRecalls answering, Shell shell) {
+        this.answering = answering;
+        this.shell = shell;
+    }
+
+    public List<AnsweringRecalls.HolderQuestion> all() {
+        if (questions == null) {
+            questions = answering.questions();
+        }
+        return questions;
+    }
+
+    /** The brand's words in this page's language. */
+    public String words(AnsweringRecalls.HolderQuestion question) {
+        return question.notice()
+                .map(notice -> notice.in(shell.text().language().tag()))
+                .map(notice -> notice.reason() + " · " + notice.remedy())
+                .orElse("");
+    }
+
+    /** HELD, BACK or NONE. */
+    public String answered(AnsweringRecalls.HolderQuestion question) {
+        return question.reply().map(reply -> reply.answer().name()).orElse("NONE");
+    }
+
+    /** @param row the party, the recall and the answer */
+    public @Nullable String answer(String row) {
+        Matcher said = ANSWER.matcher(row);
+        return said.matches()
+                        && answering.answer(
+                                said.group(1),
+                                Long.parseLong(said.group(2)),
+                                RecallProgress.Answer.valueOf(said.group(3)))
+                ? shell.go("questions", "questions.answered")
+                : shell.refuse(shell.say("questions.gone"));
+    }
+}

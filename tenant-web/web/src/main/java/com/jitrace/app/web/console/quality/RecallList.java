@@ -1,0 +1,105 @@
+package com.jitrace.app.web.console.quality;
+
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.supply.recall.AnsweringRecalls;
+import com.jitrace.app.supply.recall.RecallProgress;
+import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The brand's recalls, how far the one in the address has come, and the request to end one. */
+@Named
+@RequestScoped
+public class RecallList {
+    /** @param answer HELD, BACK, NONE, or OWN for the brand itself */
+    public record HolderLine(String name, long items, String answer) {}
+
+    private final Recalling recalling;
+    private final AnsweringRecalls answering;
+    private final KnownNames names;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable List<Recalling.Published> all;
+    private @Nullable List<RecallProgress> opened;
+    private @Nullable List<Recalling.Requested> waiting;
+
+    @Inject
+    RecallList(Recalling recalling, AnsweringRecalls answering, KnownNames names, Here here, Shell shell) {
+        this.recalling = recalling;
+        this.answering = answering;
+        this.names = names;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<Recalling.Published> all() {
+        if (all == null) {
+            all = recalling.published();
+        }
+        return all;
+    }
+
+    public List<Recalling.Requested> waiting() {
+        if (waiting == null) {
+            waiting = recalling.waiting();
+        }
+        return waiting;
+    }
+
+    /** The recall in the address, if it is in force. */
+    public List<RecallProgress> opened() {
+        if (opened == null) {
+            opened = answering.progress(here.number("id", -1)).stream().toList();
+        }
+        return opened;
+    }
+
+    /** Those who have the items now, and those who have answered and given them away since. */
+    public List<HolderLine> holders(RecallProgress recall) {
+        Map<String, Long> items = new HashMap<>(recall.effect().held());
+        recall.answers().keySet().forEach(party -> items.putIfAbsent(party, 0L));
+        return items.entrySet().stream()
+                .map(one -> new HolderLine(
+                        names.parties().getOrDefault(one.getKey(), shell.say("insight.other-partner")),
+                        one.getValue(),
+                        answer(recall, one.getKey())))
+                .sorted(Comparator.comparing(HolderLine::name))
+                .toList();
+    }
+
+    private String answer(RecallProgress recall, String party) {
+        return names.ownParties().contains(party)
+                ? "OWN"
+                : Optional.ofNullable(recall.answers().get(party))
+                        .map(reply -> reply.answer().name())
+                        .orElse("NONE");
+    }
+
+    /** The items that are with the brand or with a holder that has answered. */
+    public long secured(RecallProgress recall) {
+        return holders(recall).stream()
+                .filter(line -> !line.answer().equals("NONE"))
+                .mapToLong(HolderLine::items)
+                .sum();
+    }
+
+    public @Nullable String lift(String id) {
+        Recalling.Asking asking = all().stream()
+                .filter(one -> id.equals(String.valueOf(one.id())) && !one.lifted())
+                .findFirst()
+                .map(one -> recalling.askToLift(one.scope()))
+                .orElseGet(() -> new Recalling.NotAsked("recall.unknown-goods"));
+        return asking instanceof Recalling.NotAsked not
+                ? shell.refuse(shell.say(not.code()))
+                : shell.go("recalls", "recalls.lift-asked");
+    }
+}

@@ -1,0 +1,227 @@
+package com.jitrace.app.web.console.quality;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.supply.recall.Effect;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.trace.ReachLines;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Scope;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Requests a recall in two steps: see its effect, then confirm it by typing. Another administrator decides. */
+@Named
+@RequestScoped
+public class RecallsPage {
+    static final int CHARACTERS_MAX = 300;
+    private static final Pattern ITEM = Pattern.compile("([0-9A-Z]{5}) ([0-9]{1,8})");
+    private static final int ITEMS_MAX = (1 << 26) - 1;
+
+    private final Recalling recalling;
+    private final Phrases phrases;
+    private final RecallWordsForm words;
+    private final CurrentUser user;
+    private final Shell shell;
+
+    @Inject
+    private Catalogue catalogue;
+
+    private String product = "";
+    private String batch = "";
+    private String lotOrUnit = "";
+    private @Nullable Integer first;
+    private @Nullable Integer last;
+    private String reason = "";
+    private String remedy = "";
+    private String confirmation = "";
+    private @Nullable Effect effect;
+
+    @Inject
+    RecallsPage(Recalling recalling, Phrases phrases, RecallWordsForm words, CurrentUser user, Shell shell) {
+        this.recalling = recalling;
+        this.phrases = phrases;
+        this.words = words;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        product = shell.parameter("product");
+        Matcher item = ITEM.matcher(shell.parameter("item"));
+        if (item.matches()) {
+            batch = item.group(1);
+            first = Integer.valueOf(item.group(2));
+        }
+    }
+
+    /** Shows the effect of the recall; writes nothing. */
+    public @Nullable String simulate() {
+        effect = scope().flatMap(recalling::simulate).orElse(null);
+        return effect == null ? shell.refuse(shell.say("recalls.choose")) : null;
+    }
+
+    public @Nullable String recall() {
+        Optional<Scope> scope = scope();
+        if (scope.isEmpty()) {
+            return shell.refuse(shell.say("recalls.choose"));
+        }
+        effect = recalling.simulate(scope.get()).orElse(null);
+        if (!confirmation.trim().equalsIgnoreCase(word())) {
+            return shell.refuseAt("confirmation", shell.say("recalls.not-confirmed", word()));
+        }
+        Optional<RecallNotice> notice = words.notice(reason, remedy);
+        if (notice.isEmpty()) {
+            return shell.refuseAt(reason.isBlank() ? "reason" : "remedy", shell.say("recalls.words", CHARACTERS_MAX));
+        }
+        return recalling.ask(scope.get(), notice.get()) instanceof Recalling.NotAsked not
+                ? shell.refuse(shell.say(not.code()))
+                : shell.go("recalls", "recalls.asked");
+    }
+
+    private Optional<Scope> scope() {
+        if (!lotOrUnit.isBlank()) {
+            return recalling.named(lotOrUnit);
+        }
+        if (batch.isEmpty()) {
+            return product.isEmpty() ? Optional.empty() : Optional.of(new Scope.OfProduct(product));
+        }
+        if (first == null && last == null) {
+            return Optional.of(new Scope.OfBatch(batch));
+        }
+        // users count from 1, the chain from 0
+        int from = first == null ? 0 : first - 1;
+        int to = last == null ? from : last - 1;
+        return from < 0 || to < from || to > ITEMS_MAX
+                ? Optional.empty()
+                : Optional.of(new Scope.OfItems(List.of(new BatchItems(batch, Ranges.of(from, to)))));
+    }
+
+    /** The text to type as a confirmation: the lot, case or pallet again, the batch's five characters, or the product's GTIN. */
+    public String word() {
+        if (!lotOrUnit.isBlank()) {
+            return lotOrUnit.trim();
+        }
+        return batch.isEmpty()
+                ? catalogue
+                        .find(user.required().organisation(), product)
+                        .map(Product::gtin)
+                        .orElse("")
+                : batch;
+    }
+
+    /** The effect in words, the most important numbers first; empty before the first step. */
+    public List<ReachLines.Line> lines() {
+        Effect known = effect;
+        if (known == null) {
+            return List.of();
+        }
+        List<ReachLines.Line> lines = new ArrayList<>();
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.items"), known.items()));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.sold"), known.soldItems()));
+        new TreeMap<>(known.sold())
+                .forEach((region, items) -> lines.add(new ReachLines.Line("– " + place(region), items)));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.held"), known.heldItems()));
+        holders(known).forEach((name, items) -> lines.add(new ReachLines.Line("– " + name, items)));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.on-the-way"), known.onTheWay()));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.not-released"), known.notReleased()));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.built-in"), known.builtIn()));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.cancelled"), known.cancelled()));
+        return lines.stream()
+                .filter(line -> line.items() > 0 || line.equals(lines.getFirst()))
+                .toList();
+    }
+
+    private String place(String region) {
+        return region.isEmpty()
+                ? shell.say("recalls.reach.nowhere")
+                : Regions.name(region, shell.text().language());
+    }
+
+    private Map<String, Long> holders(Effect known) {
+        Map<String, Long> names = new TreeMap<>();
+        known.held().forEach((party, items) -> names.merge(phrases.party(party), items, Long::sum));
+        return names;
+    }
+
+    public String getProduct() {
+        return product;
+    }
+
+    public void setProduct(@Nullable String product) {
+        this.product = product == null ? "" : product;
+    }
+
+    public String getBatch() {
+        return batch;
+    }
+
+    public void setBatch(@Nullable String batch) {
+        this.batch = batch == null ? "" : batch;
+    }
+
+    public @Nullable Integer getFirst() {
+        return first;
+    }
+
+    public void setFirst(@Nullable Integer first) {
+        this.first = first;
+    }
+
+    public @Nullable Integer getLast() {
+        return last;
+    }
+
+    public void setLast(@Nullable Integer last) {
+        this.last = last;
+    }
+
+    public String getLotOrUnit() {
+        return lotOrUnit;
+    }
+
+    public void setLotOrUnit(@Nullable String lotOrUnit) {
+        this.lotOrUnit = lotOrUnit == null ? "" : lotOrUnit;
+    }
+
+    public String getReason() {
+        return reason;
+    }
+
+    public void setReason(@Nullable String reason) {
+        this.reason = reason == null ? "" : reason;
+    }
+
+    public String getRemedy() {
+        return remedy;
+    }
+
+    public void setRemedy(@Nullable String remedy) {
+        this.remedy = remedy == null ? "" : remedy;
+    }
+
+    public String getConfirmation() {
+        return confirmation;
+    }
+
+    public void setConfirmation(@Nullable String confirmation) {
+        this.confirmation = confirmation == null ? "" : confirmation;
+    }
+}

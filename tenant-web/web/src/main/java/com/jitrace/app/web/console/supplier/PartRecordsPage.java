@@ -1,0 +1,267 @@
+package com.jitrace.app.web.console.supplier;
+
+import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.supply.part.PartFiles;
+import com.jitrace.app.supply.part.Supplying;
+import com.jitrace.app.supply.registration.RecordFault;
+import com.jitrace.app.supply.registration.RegisteringParts;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.manufacturer.PartFilesForm;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a supplier register one part with its measured values. The part number is in the address. */
+@Named
+@RequestScoped
+public class PartRecordsPage {
+
+    private final Supplying supplying;
+    private final RegisteringParts registering;
+    private final MovementOutcome outcome;
+    private final Shell shell;
+
+    @Inject
+    private PartFiles files;
+
+    private String offer = "";
+    private String code = "";
+    private String serial = "";
+    private String lot = "";
+    private String certificate = "";
+    private int pieces = 1;
+    private boolean withDeviations;
+    private Map<String, String> values = new HashMap<>();
+    private final PlaceForm place = new PlaceForm();
+
+    @Inject
+    private LastPlaces places;
+
+    private @Nullable Part paper;
+    private @Nullable List<Supplying.Offer> offers;
+    private @Nullable List<PartFilesForm.Row> drawings;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    PartRecordsPage(Supplying supplying, RegisteringParts registering, MovementOutcome outcome, Shell shell) {
+        this.supplying = supplying;
+        this.registering = registering;
+        this.outcome = outcome;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+        String named = shell.parameter("part");
+        offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
+    }
+
+    private static String key(Supplying.Offer one) {
+        return one.party() + "-" + one.part().product();
+    }
+
+    private List<Supplying.Offer> offers() {
+        if (offers == null) {
+            offers = supplying.offers();
+        }
+        return offers;
+    }
+
+    public List<SelectItem> offerChoices() {
+        return offers().stream()
+                .map(one -> new SelectItem(key(one), one.part().name() + " · " + one.manufacturer()))
+                .toList();
+    }
+
+    private Optional<Supplying.Offer> chosen() {
+        return offers().stream().filter(one -> key(one).equals(offer)).findFirst();
+    }
+
+    public boolean isChosen() {
+        return chosen().isPresent();
+    }
+
+    public List<Characteristic> characteristics() {
+        return chosen().map(one -> one.part().specification().characteristics()).orElse(List.of());
+    }
+
+    /** The target with its unit, shown beside a field. */
+    public String target(Characteristic one) {
+        return one.target().shown()
+                + (one.unit().isEmpty() || one.unit().equals("1") ? "" : " " + Characteristic.asDrawn(one.unit()));
+    }
+
+    /** Drawings and documents of the chosen part number. */
+    public List<PartFilesForm.Row> drawings() {
+        if (drawings == null) {
+            drawings = chosen().map(this::drawings).orElse(List.of());
+        }
+        return drawings;
+    }
+
+    private List<PartFilesForm.Row> drawings(Supplying.Offer offer) {
+        return offer.part().specification().attachments().stream()
+                .map(drawing -> new PartFilesForm.Row(
+                        drawing.title(),
+                        shell.say("part.file." + drawing.kind().name()),
+                        drawing.sha256(),
+                        files.findDrawing(offer.party(), offer.part().product(), drawing.sha256())
+                                .map(there -> "/console/partfile?hash=" + drawing.sha256() + "&party=" + offer.party()
+                                        + "&product=" + offer.part().product())
+                                .orElse("")))
+                .toList();
+    }
+
+    public @Nullable String choose() {
+        return "/console/partrecords.xhtml?part=" + offer + "&faces-redirect=true";
+    }
+
+    /** Uploads the certificate, if one was chosen; the record refers to it by its hash. */
+    private Optional<String> certificateTrouble() {
+        Part chosen = paper;
+        if (chosen == null || chosen.getSize() == 0) {
+            return Optional.empty();
+        }
+        try (InputStream in = chosen.getInputStream()) {
+            TakingFiles.Taking taking = files.take(in);
+            if (taking instanceof TakingFiles.NotTaken why) {
+                return Optional.of(shell.say(why.reason(), why.megabytesMax()));
+            }
+            certificate = ((TakingFiles.Taken) taking).hash();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(shell.say("part.no-file"));
+        }
+    }
+
+    public @Nullable String register() {
+        if (place.unread()) {
+            return outcome.noPlace(place);
+        }
+        place.where().ifPresent(places::keep);
+        Optional<String> trouble = certificateTrouble();
+        if (trouble.isPresent()) {
+            return shell.refuse(trouble.get());
+        }
+        Map<String, Measured.Value> measured = new HashMap<>();
+        for (Characteristic one : characteristics()) {
+            String typed = values.getOrDefault(one.name(), "");
+            if (typed.length() > Measured.Value.CHARACTERS_MAX) {
+                return shell.refuse(one.name() + ": " + shell.say("part.fault.VALUE_FORM"));
+            }
+            if (!typed.isBlank()) {
+                measured.put(one.name(), new Measured.Value(typed.strip(), one.unit()));
+            }
+        }
+        RegisteringParts.Outcome result = registering.register(
+                new RegisteringParts.Made(code, pieces, serial, lot, certificate, new Measured(measured)),
+                place.where(),
+                withDeviations);
+        if (result instanceof RegisteringParts.NotRegistered not) {
+            not.faults().forEach(this::tell);
+            return null;
+        }
+        shell.go("partrecords", "part.registered", shell.items(((RegisteringParts.Registered) result).subject()));
+        return choose();
+    }
+
+    private void tell(RecordFault fault) {
+        String where = shell.items(fault.where());
+        shell.refuse((where.isEmpty() ? "" : where + ": ")
+                + shell.say(
+                        fault.kind() == RecordFault.Kind.CELLS ? "part.pieces-bad" : fault.textKey(),
+                        Characteristic.asDrawn(fault.expected())));
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public Map<String, String> getValues() {
+        return values;
+    }
+
+    public void setValues(Map<String, String> values) {
+        this.values = values;
+    }
+
+    public String getOffer() {
+        return offer;
+    }
+
+    public void setOffer(@Nullable String offer) {
+        this.offer = offer == null ? "" : offer;
+    }
+
+    public String getCode() {
+        return code;
+    }
+
+    public void setCode(@Nullable String code) {
+        this.code = code == null ? "" : code;
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = lot == null ? "" : lot;
+    }
+
+    public String getSerial() {
+        return serial;
+    }
+
+    public void setSerial(@Nullable String serial) {
+        this.serial = serial == null ? "" : serial;
+    }
+
+    public String getCertificate() {
+        return certificate;
+    }
+
+    public void setCertificate(@Nullable String certificate) {
+        this.certificate = certificate == null ? "" : certificate;
+    }
+
+    public int getPieces() {
+        return pieces;
+    }
+
+    public void setPieces(int pieces) {
+        this.pieces = pieces;
+    }
+
+    public boolean isWithDeviations() {
+        return withDeviations;
+    }
+
+    public void setWithDeviations(boolean withDeviations) {
+        this.withDeviations = withDeviations;
+    }
+
+    public @Nullable Part getPaper() {
+        return paper;
+    }
+
+    public void setPaper(@Nullable Part paper) {
+        this.paper = paper;
+    }
+}

@@ -1,0 +1,262 @@
+package com.jitrace.app.web.console.supplier;
+
+import com.jitrace.app.goods.capture.LastPlaces;
+import com.jitrace.app.goods.capture.MovingItems;
+import com.jitrace.app.goods.capture.PackingIntoCases;
+import com.jitrace.app.goods.capture.Recorded;
+import com.jitrace.app.goods.code.CaseLabel;
+import com.jitrace.app.supply.part.DrawingCodes;
+import com.jitrace.app.supply.part.PackingParts;
+import com.jitrace.app.supply.part.Supplying;
+import com.jitrace.app.supply.registration.RegisteringParts;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.form.RangeForm;
+import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.ExternalContext;
+import jakarta.faces.context.FacesContext;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a supplier its part numbers; draws codes and ships parts. */
+@Named
+@RequestScoped
+public class SuppliesPage {
+    private final Supplying supplying;
+    private final DrawingCodes drawing;
+    private final MovingItems moving;
+    private final MovementOutcome outcome;
+    private final Shell shell;
+
+    @Inject
+    private RegisteringParts registering;
+
+    @Inject
+    private PackingParts packing;
+
+    private int each = 100;
+    private @Nullable Map<String, Long> cases;
+    private String offer = "";
+    private int count = 100;
+    private String ref = "";
+    private String to = "";
+    private final RangeForm range = new RangeForm();
+    private final PlaceForm place = new PlaceForm();
+
+    @Inject
+    private LastPlaces places;
+
+    private @Nullable List<Supplying.Offer> offers;
+    private @Nullable List<Supplying.Drawn> drawn;
+
+    @Inject
+    SuppliesPage(Supplying supplying, DrawingCodes drawing, MovingItems moving, MovementOutcome outcome, Shell shell) {
+        this.supplying = supplying;
+        this.drawing = drawing;
+        this.moving = moving;
+        this.outcome = outcome;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+    }
+
+    public List<Supplying.Offer> offers() {
+        if (offers == null) {
+            offers = supplying.offers();
+        }
+        return offers;
+    }
+
+    public List<Supplying.Drawn> drawn() {
+        if (drawn == null) {
+            drawn = supplying.drawn();
+        }
+        return drawn;
+    }
+
+    /** State of a draw, and the style of its badge. */
+    public String state(Supplying.Drawn draw) {
+        return draw.there() ? "final" : draw.givenUp() ? "refused" : "waiting";
+    }
+
+    public List<SelectItem> offerChoices() {
+        return offers().stream()
+                .map(one -> new SelectItem(
+                        one.party() + " " + one.part().product(), one.part().name() + " · " + one.manufacturer()))
+                .toList();
+    }
+
+    /** Draws whose list can be downloaded. */
+    public List<SelectItem> lists() {
+        return drawn().stream()
+                .filter(Supplying.Drawn::there)
+                .map(one ->
+                        new SelectItem(one.ref(), one.ref() + " · " + one.name() + " · " + shell.number(one.count())))
+                .toList();
+    }
+
+    public List<SelectItem> manufacturers() {
+        return offers().stream()
+                .collect(Collectors.toMap(
+                        Supplying.Offer::addressee, Supplying.Offer::manufacturer, (a, b) -> a, java.util.TreeMap::new))
+                .entrySet()
+                .stream()
+                .map(one -> new SelectItem(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    public @Nullable String draw() {
+        String[] named = offer.split(" ");
+        if (named.length != 2) {
+            return shell.refuse(shell.say("part.unknown"));
+        }
+        DrawingCodes.Outcome result = drawing.draw(named[0], named[1], count);
+        if (result instanceof DrawingCodes.NotDrawn not) {
+            return shell.refuse(shell.say(not.code(), not.argument()));
+        }
+        return shell.go("supplies", "part.drawn-done", ((DrawingCodes.Drawn) result).ref(), count);
+    }
+
+    /** Sends the list of a draw as the answer to this request. */
+    public @Nullable String fetch() {
+        DrawingCodes.Fetch result = drawing.fetch(ref);
+        if (result instanceof DrawingCodes.Fetched fetched) {
+            send(
+                    fetched.ref() + ".csv",
+                    "text/csv; charset=utf-8",
+                    fetched.csv().getBytes(StandardCharsets.UTF_8));
+            return null;
+        }
+        return shell.refuse(shell.say(result instanceof DrawingCodes.NotFetched not ? not.code() : "part.unknown"));
+    }
+
+    private static void send(String name, String type, byte[] content) {
+        FacesContext faces = FacesContext.getCurrentInstance();
+        ExternalContext answer = faces.getExternalContext();
+        answer.responseReset();
+        answer.setResponseContentType(type);
+        answer.setResponseHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
+        answer.setResponseHeader("Cache-Control", "no-store");
+        try {
+            answer.getResponseOutputStream().write(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the list could not be sent", e);
+        }
+        faces.responseComplete();
+    }
+
+    /** The number of cases of a batch that have not arrived yet. */
+    public long cases(String batch) {
+        if (cases == null) {
+            cases = packing.cases().stream().collect(Collectors.groupingBy(CaseLabel::ref, Collectors.counting()));
+        }
+        return cases.getOrDefault(batch, 0L);
+    }
+
+    public @Nullable String labels(String batch) {
+        packing.labels(batch)
+                .ifPresentOrElse(
+                        pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),
+                        () -> shell.refuse(shell.say("part.no-cases")));
+        return null;
+    }
+
+    public @Nullable String pack() {
+        if (!isReady()) {
+            return null;
+        }
+        PackingIntoCases.Outcome result = packing.pack(range.selection(), each, place.where());
+        if (result instanceof PackingIntoCases.Packed packed) {
+            return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
+        }
+        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) result;
+        return outcome.tell("supplies", "pack", new Recorded.NotRecorded(stopped.troubles()));
+    }
+
+    /** Whether the place is known and each chosen part is registered; otherwise the fault is shown. */
+    private boolean isReady() {
+        if (place.unread()) {
+            outcome.noPlace(place);
+            return false;
+        }
+        place.where().ifPresent(places::keep);
+        OptionalInt missing = registering.firstUnregistered(range.selection());
+        missing.ifPresent(index -> shell.refuse(shell.say("part.not-registered", range.getBatch(), index + 1)));
+        return missing.isEmpty();
+    }
+
+    public @Nullable String ship() {
+        if (!isReady()) {
+            return null;
+        }
+        Optional<SelectItem> known = manufacturers().stream()
+                .filter(one -> one.getValue().equals(to))
+                .findFirst();
+        return known.isEmpty()
+                ? shell.refuse(shell.say("goods.no-addressee"))
+                : outcome.tell("supplies", "ship", moving.ship(range.selection(), to, place.where()));
+    }
+
+    public RangeForm getRange() {
+        return range;
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public String getOffer() {
+        return offer;
+    }
+
+    public void setOffer(@Nullable String offer) {
+        this.offer = offer == null ? "" : offer;
+    }
+
+    public int getCount() {
+        return count;
+    }
+
+    public void setCount(int count) {
+        this.count = count;
+    }
+
+    public String getRef() {
+        return ref;
+    }
+
+    public void setRef(@Nullable String ref) {
+        this.ref = ref == null ? "" : ref;
+    }
+
+    public String getTo() {
+        return to;
+    }
+
+    public void setTo(@Nullable String to) {
+        this.to = to == null ? "" : to;
+    }
+
+    public int getEach() {
+        return each;
+    }
+
+    public void setEach(int each) {
+        this.each = each;
+    }
+}

@@ -1,0 +1,92 @@
+package com.jitrace.app.web.console.trace;
+
+import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.capture.SettlingDeliveries;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects open problems of an item: a recall in the words for consumers, consumers' reports, and reports about its delivery. */
+@RequestScoped
+public class ItemNotices {
+
+    /**
+     * One problem.
+     *
+     * @param address page on which the user can react, or ""
+     */
+    public record Said(String words, String address) {}
+
+    private final Verifying verifying;
+    private final HandlingReports reports;
+    private final SettlingDeliveries deliveries;
+    private final CurrentUser user;
+    private final Shell shell;
+
+    @Inject
+    ItemNotices(
+            Verifying verifying,
+            HandlingReports reports,
+            SettlingDeliveries deliveries,
+            CurrentUser user,
+            Shell shell) {
+        this.verifying = verifying;
+        this.reports = reports;
+        this.deliveries = deliveries;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    List<Said> of(String typed, String ref, int index, boolean recalled) {
+        Optional<Code> code = LabelText.code(typed);
+        List<Said> all = new ArrayList<>();
+        if (recalled) {
+            code.ifPresent(known -> all.add(recall(known)));
+        }
+        deliveries.newest().stream()
+                .filter(line -> line.state().isOpen()
+                        && line.ref().equals(ref)
+                        && line.first() <= index
+                        && index <= line.last())
+                .forEach(line ->
+                        all.add(new Said(shell.say("difference." + line.kind()), "/console/incoming.xhtml#reports")));
+        code.ifPresent(known -> all.addAll(reports(known)));
+        return all;
+    }
+
+    private Said recall(Code code) {
+        Wording words = new Wording(
+                verifying
+                        .verifyToProve(Optional.empty(), code.value(), Optional.empty())
+                        .verdict(),
+                shell.text());
+        return new Said(words.headline() + " " + words.advice(), "");
+    }
+
+    private List<Said> reports(Code code) {
+        boolean reads = user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER);
+        return !reads
+                ? List.of()
+                : reports.all().stream()
+                        .filter(report -> report.status() != ReportStatus.CLOSED
+                                && report.subject().serial().equals(code.value()))
+                        .map(report -> new Said(
+                                shell.say(
+                                        "item.reported",
+                                        shell.say(
+                                                "report.kind." + report.words().kind()),
+                                        report.words().details()),
+                                "/console/reports.xhtml"))
+                        .toList();
+    }
+}

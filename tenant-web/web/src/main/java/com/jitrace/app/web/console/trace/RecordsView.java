@@ -1,0 +1,123 @@
+package com.jitrace.app.web.console.trace;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.part.PartFiles;
+import com.jitrace.app.supply.part.ReadingRecords;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.SpecificationComparison;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.manufacturer.PartFilesForm;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Shows the records of one item. Values that this organisation cannot open are marked as sealed. */
+@Named
+@RequestScoped
+public class RecordsView {
+    private static final Set<Role> READERS =
+            Set.of(Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR);
+
+    private final ReadingRecords reading;
+    private final PartFiles files;
+    private final TraceNames names;
+    private final CurrentUser user;
+    private final Shell shell;
+
+    @Inject
+    RecordsView(ReadingRecords reading, PartFiles files, TraceNames names, CurrentUser user, Shell shell) {
+        this.reading = reading;
+        this.files = files;
+        this.names = names;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    /**
+     * A measured value.
+     *
+     * @param trouble its deviation, or ""
+     */
+    public record Value(String name, String text, String trouble) {}
+
+    /**
+     * A record.
+     *
+     * @param commitment as on the chain, 64 hex digits
+     * @param certificate SHA-256, or ""
+     * @param address for the download of the certificate, or ""
+     */
+    public record Row(
+            String maker,
+            String serial,
+            String lot,
+            List<PartFilesForm.Row> drawings,
+            String written,
+            List<Value> values,
+            String commitment,
+            String certificate,
+            String address) {
+        public Row {
+            values = List.copyOf(values);
+        }
+    }
+
+    List<Row> of(String ref, int index) {
+        return READERS.stream().anyMatch(user.required()::has)
+                ? reading.of(ref, index).stream().map(this::row).toList()
+                : List.of();
+    }
+
+    private Row row(ReadingRecords.Row row) {
+        String certificate = row.read().record().certificate();
+        return new Row(
+                names.party(row.stored().authorParty()),
+                row.stored().serial(),
+                row.stored().lot(),
+                row.drawings().stream()
+                        .map(one -> new PartFilesForm.Row(
+                                one.title(), shell.say("part.file." + one.kind()), one.sha256(), address(one.sha256())))
+                        .toList(),
+                shell.minute(row.stored().writtenAt()),
+                values(row),
+                row.stored().commitment(),
+                certificate,
+                address(certificate));
+    }
+
+    private String address(String hash) {
+        return !hash.isEmpty() && files.find(hash).isPresent() ? "/console/partfile?hash=" + hash : "";
+    }
+
+    private List<Value> values(ReadingRecords.Row row) {
+        List<SpecificationComparison.Deviation> deviations =
+                row.comparison().map(SpecificationComparison::deviations).orElse(List.of());
+        List<Value> values = new ArrayList<>();
+        row.read().record().measured().values().forEach((name, value) -> {
+            boolean plain = value.unit().isEmpty() || value.unit().equals("1");
+            values.add(new Value(
+                    name,
+                    plain ? value.text() : value.text() + " " + Characteristic.asDrawn(value.unit()),
+                    trouble(deviations, name)));
+        });
+        row.read().sealed().keySet().forEach(name -> values.add(new Value(name, shell.say("trace.sealed"), "")));
+        deviations.stream()
+                .filter(one -> one.kind() == SpecificationComparison.Kind.MISSING)
+                .filter(one -> values.stream().noneMatch(value -> value.name().equals(one.name())))
+                .forEach(one -> values.add(new Value(one.name(), "", trouble(deviations, one.name()))));
+        return values;
+    }
+
+    private String trouble(List<SpecificationComparison.Deviation> deviations, String name) {
+        return deviations.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .map(one -> shell.say("part.fault." + one.kind().name(), Characteristic.asDrawn(one.expected())))
+                .orElse("");
+    }
+}

@@ -1,0 +1,323 @@
+package com.jitrace.app.web.console.trace;
+
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.supply.trace.ImpactSummary;
+import com.jitrace.app.supply.trace.Node;
+import com.jitrace.app.supply.trace.ReadingWarnings;
+import com.jitrace.app.supply.trace.Standings;
+import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the parts of an item, or everything that contains a part, lot or batch: as a drawing, as a table, and in numbers. */
+@Named
+@RequestScoped
+public class TracePage {
+    private static final String FORWARD = "forward";
+    private static final int LINKED_ITEMS_MAX = 8;
+
+    private final TracingParts tracing;
+    private final TraceNames names;
+    private final Shell shell;
+
+    @Inject
+    private RecordsView records;
+
+    @Inject
+    private ReachLines lines;
+
+    @Inject
+    private StandingWords words;
+
+    @Inject
+    private WayView ways;
+
+    @Inject
+    private DecisionsView decided;
+
+    @Inject
+    private ReadingWarnings warned;
+
+    // cached, because Faces asks for a list several times
+    private @Nullable List<Step> way;
+    private @Nullable List<DecisionsView.Line> decisions;
+    private @Nullable Map<Integer, ReadingWarnings.Warning> warnings;
+    private @Nullable List<RecordsView.Row> recorded;
+    private @Nullable Optional<Trace> trace;
+    private @Nullable Optional<ImpactSummary> reach;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    TracePage(TracingParts tracing, TraceNames names, Shell shell) {
+        this.tracing = tracing;
+        this.names = names;
+        this.shell = shell;
+    }
+
+    public record Row(
+            int level,
+            String indent,
+            String what,
+            String address,
+            long count,
+            String state,
+            String maker,
+            String lot,
+            String place,
+            String bond,
+            boolean sealed,
+            ReadingWarnings.Warning warning,
+            List<String> further) {}
+
+    public String of() {
+        return shell.parameter("of").trim();
+    }
+
+    /** What was asked for; links name an item as programs do. */
+    public String shown() {
+        return start().filter(item -> item.items().name().equals(of())).isPresent() ? shell.items(of()) : of();
+    }
+
+    public String heading() {
+        return shell.say(isForward() ? "trace.forward-of" : "trace.back-of", shown());
+    }
+
+    public boolean isForward() {
+        return shell.parameter("way").equals(FORWARD);
+    }
+
+    public boolean isAsked() {
+        return !of().isEmpty();
+    }
+
+    public boolean isOfOtherKeyboard() {
+        return LabelText.suggestsOtherKeyboard(of());
+    }
+
+    public boolean isFound() {
+        return isAsked() && trace().isPresent();
+    }
+
+    private Optional<Trace> trace() {
+        if (trace == null) {
+            trace = !isAsked() ? Optional.empty() : isForward() ? tracing.readForward(of()) : tracing.readBack(of());
+        }
+        return trace;
+    }
+
+    private Optional<ImpactSummary> reach() {
+        if (reach == null) {
+            reach = isAsked() && isForward() ? tracing.readReach(of()) : Optional.empty();
+        }
+        return reach;
+    }
+
+    /** The records of the item at which the trace starts. */
+    public List<RecordsView.Row> records() {
+        if (recorded == null) {
+            recorded = start().map(item ->
+                            records.of(item.items().ref(), item.items().span().first()))
+                    .orElse(List.of());
+        }
+        return recorded;
+    }
+
+    public List<DecisionsView.Line> decisions() {
+        if (decisions == null) {
+            decisions = start().map(decided::of).orElse(List.of());
+        }
+        return decisions;
+    }
+
+    private Optional<Node.Items> start() {
+        return trace().map(Trace::nodes).orElse(List.of()).stream()
+                .filter(node -> node.depth() == 0 && node.content() instanceof Node.Items)
+                .map(node -> (Node.Items) node.content())
+                .filter(items -> items.count() == 1)
+                .findFirst();
+    }
+
+    private ReadingWarnings.Warning warning(Node node) {
+        if (warnings == null) {
+            warnings = warned.of(trace().orElseThrow());
+        }
+        return warnings.getOrDefault(node.id(), new ReadingWarnings.Warning(0, 0));
+    }
+
+    /** The names of the items after the first of a short stop, so that each can be opened. */
+    private static List<String> further(Node node) {
+        return node.depth() > 0 && node.content() instanceof Node.Items stop && stop.count() <= LINKED_ITEMS_MAX
+                ? IntStream.rangeClosed(
+                                stop.items().span().first() + 1,
+                                stop.items().span().last())
+                        .mapToObj(index -> stop.items().ref() + "/" + index)
+                        .toList()
+                : List.of();
+    }
+
+    public record Step(String what, String who, String where, String when, String jump) {}
+
+    /** The journey of the item at which the trace starts. */
+    public List<Step> way() {
+        if (way == null) {
+            List<ItemEvent> told = isFound() ? tracing.readWay(of()) : List.of();
+            Map<Integer, String> jumps = ways.jumps(told);
+            way = IntStream.range(0, told.size())
+                    .mapToObj(i -> new Step(
+                            ways.what(told, i),
+                            names.party(told.get(i).author()),
+                            names.place(told.get(i).region()),
+                            shell.minute(told.get(i).happenedAt()),
+                            jumps.getOrDefault(i, "")))
+                    .toList();
+        }
+        return way;
+    }
+
+    /** Address of the dossier if the trace starts at one item, else "". */
+    public String pack() {
+        List<Node> begins = trace().map(Trace::nodes).orElse(List.of()).stream()
+                .filter(node -> node.before() < 0)
+                .toList();
+        return begins.size() == 1
+                        && begins.get(0).content() instanceof Node.Items one
+                        && one.items().count() == 1
+                ? "/api/v1/trace/pack?of=" + URLEncoder.encode(one.items().name(), StandardCharsets.UTF_8)
+                : "";
+    }
+
+    public boolean isMore() {
+        return trace().map(Trace::more).orElse(false);
+    }
+
+    public boolean isDeeper() {
+        return trace().map(Trace::deeper).orElse(false);
+    }
+
+    /** Whether the trace has no further stops. ("empty" is an operator of the expression language, so the method has another name.) */
+    public boolean isBare() {
+        return trace().map(found -> found.nodes().stream().noneMatch(node -> node.depth() > 0))
+                .orElse(true);
+    }
+
+    public boolean isTakenApart() {
+        return trace().stream().flatMap(found -> found.nodes().stream()).anyMatch(node -> !node.together());
+    }
+
+    public String drawing() {
+        List<GenealogyDrawing.Stop> stops = trace().map(Trace::nodes).orElse(List.of()).stream()
+                .map(node -> new GenealogyDrawing.Stop(
+                        node.before(),
+                        node.depth(),
+                        label(node)
+                                + (node.content().count() > 1
+                                        ? " ×" + node.content().count()
+                                        : ""),
+                        label(node) + " · " + state(node) + " · " + bond(node),
+                        address(node),
+                        node.content() instanceof Node.Sealed,
+                        !node.together()))
+                .toList();
+        return GenealogyDrawing.of(stops, heading(), shell.say("trace.twin"));
+    }
+
+    /** In the order of the drawing, depth first. */
+    public List<Row> rows() {
+        List<Node> nodes = trace().map(Trace::nodes).orElse(List.of());
+        List<Row> rows = new ArrayList<>();
+        for (Node node : nodes) {
+            if (node.before() < 0) {
+                add(nodes, node, rows);
+            }
+        }
+        return rows;
+    }
+
+    private void add(List<Node> nodes, Node node, List<Row> rows) {
+        rows.add(row(node));
+        for (Node other : nodes) {
+            if (other.before() == node.id()) {
+                add(nodes, other, rows);
+            }
+        }
+    }
+
+    private Row row(Node node) {
+        Node.Items items = node.content() instanceof Node.Items known ? known : null;
+        return new Row(
+                node.depth() + 1,
+                "\u2014 ".repeat(node.depth()),
+                label(node),
+                address(node),
+                node.content().count(),
+                state(node),
+                items == null ? "" : names.party(items.maker()),
+                items != null ? items.lot() : node.content() instanceof Node.Pieces pieces ? pieces.lot() : "",
+                items == null ? "" : names.place(items.standings().common(Standings.Standing::place)),
+                bond(node),
+                node.content() instanceof Node.Sealed,
+                warning(node),
+                further(node));
+    }
+
+    private String label(Node node) {
+        if (node.content() instanceof Node.Items items) {
+            return shell.items(items.items().name()) + (items.product().isEmpty() ? "" : " " + items.product());
+        } else if (node.content() instanceof Node.Pieces pieces) {
+            return pieces.product().isEmpty() ? pieces.lot() : pieces.product();
+        }
+        return shell.say("trace.sealed");
+    }
+
+    private String state(Node node) {
+        if (node.content() instanceof Node.Items items) {
+            return words.of(items.standings());
+        }
+        return node.content() instanceof Node.Pieces ? shell.say("trace.counted") : "";
+    }
+
+    /** The entries that connected the stop to the previous one and separated them. */
+    private String bond(Node node) {
+        if (node.in().leaf() == 0 && node.out().leaf() == 0) {
+            return "";
+        }
+        boolean sealed = node.content() instanceof Node.Sealed;
+        String in = node.in().leaf() == 0 ? "" : deed("trace.in", node.in(), sealed);
+        return node.together() ? in : (in + " " + deed("trace.out", node.out(), sealed)).trim();
+    }
+
+    private String deed(String key, PartUse.Deed deed, boolean sealed) {
+        return shell.say(
+                key, String.valueOf(deed.leaf()), shell.minute(deed.time()), sealed ? "" : names.party(deed.author()));
+    }
+
+    private String address(Node node) {
+        return node.content() instanceof Node.Items items && node.depth() > 0
+                ? "/console/trace.xhtml?way=" + (isForward() ? FORWARD : "back") + "&of="
+                        + URLEncoder.encode(
+                                items.items().ref() + "/" + items.items().span().first(), StandardCharsets.UTF_8)
+                : "";
+    }
+
+    public List<ReachLines.Line> lines() {
+        return reach().map(lines::of).orElse(List.of());
+    }
+
+    public boolean isCut() {
+        return reach().map(ImpactSummary::cut).orElse(false);
+    }
+}

@@ -1,0 +1,94 @@
+package com.jitrace.app.web.console.trace;
+
+import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.supply.trace.ReadingObservations;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Words the visible journey of an item, with a remark at each event that is implausible after the previous one. */
+@Named
+@RequestScoped
+public class WayView {
+    private static final String OBSERVE = "observe";
+
+    private final TraceNames names;
+    private final ReadingObservations observations;
+    private final Shell shell;
+
+    @Inject
+    WayView(TraceNames names, ReadingObservations observations, Shell shell) {
+        this.names = names;
+        this.observations = observations;
+        this.shell = shell;
+    }
+
+    /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
+    String what(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        if (step.isKeptAtGate()) {
+            return shell.say("way.kept-at-gate");
+        }
+        if (index + 1 < way.size() && way.get(index + 1).refuses(step)) {
+            return shell.say("way.not-let-in");
+        }
+        if (isReturn(way, index)) {
+            return shell.say("way.sent-back");
+        }
+        String what = act(step.act(), step.leafIndex());
+        return step.act().equals(OBSERVE) && !step.viaUnit().isEmpty() ? shell.say("way.of-unit", what) : what;
+    }
+
+    /** Whether the step ships the item to the party from which it came. */
+    private static boolean isReturn(List<ItemEvent> way, int index) {
+        ItemEvent step = way.get(index);
+        return step.act().equals("ship")
+                && way.subList(0, index).reversed().stream()
+                        .filter(before -> before.act().equals("ship") && !before.isKeptAtGate())
+                        .findFirst()
+                        .filter(before -> before.author().equals(step.toParty())
+                                && before.toParty().equals(step.author()))
+                        .isPresent();
+    }
+
+    String what(UnitEvent step) {
+        return act(step.act(), step.leafIndex());
+    }
+
+    /** Other programs can write kinds of observations for which there are no words here. */
+    public String act(String act, long leaf) {
+        Optional<String> kind = act.equals(OBSERVE) ? observations.read(leaf) : Optional.empty();
+        return kind.map(code -> shell.text().has("observed." + code)
+                        ? shell.say("observed." + code)
+                        : shell.say("way.observed", code))
+                .orElseGet(() -> shell.say("act." + act));
+    }
+
+    /**
+     * The remarks.
+     *
+     * @return a sentence by the index of its event in the journey, from 0
+     */
+    Map<Integer, String> jumps(List<ItemEvent> way) {
+        Map<Integer, String> said = new HashMap<>();
+        ImplausibleTravel.in(way.stream()
+                        .map(event -> new ImplausibleTravel.Step(event.region(), event.happenedAt()))
+                        .toList())
+                .forEach(jump -> said.put(
+                        jump.to(),
+                        shell.say(
+                                "way.jump",
+                                names.place(way.get(jump.from()).region()),
+                                jump.kilometres(),
+                                jump.minutes())));
+        return said;
+    }
+}

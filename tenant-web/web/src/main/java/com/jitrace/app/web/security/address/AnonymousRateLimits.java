@@ -1,0 +1,78 @@
+package com.jitrace.app.web.security.address;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+
+/** Limits how often clients that are not signed in can try something, by their address prefix. */
+@ApplicationScoped
+public class AnonymousRateLimits {
+    private static final int WRONG_SIGN_INS_FREE = 30;
+    private static final int APPLICATIONS_FREE = 10;
+    private static final int LINKS_FREE = 30;
+    private static final int PROOFS_FREE = 10;
+    private static final int REPORTS_FREE = 5;
+    private static final int PAPERS_FREE = 20;
+    private static final int SHELVES_FREE = 30;
+
+    private final AddressDelay signIns;
+    private final AddressDelay applications;
+    private final AddressDelay links;
+    private final AddressDelay proofs;
+    private final AddressDelay reports;
+    private final AddressDelay papers;
+    private final AddressDelay shelves;
+
+    @Inject
+    public AnonymousRateLimits(Clock clock) {
+        signIns = new AddressDelay(clock, WRONG_SIGN_INS_FREE);
+        applications = new AddressDelay(clock, APPLICATIONS_FREE);
+        links = new AddressDelay(clock, LINKS_FREE);
+        proofs = new AddressDelay(clock, PROOFS_FREE);
+        reports = new AddressDelay(clock, REPORTS_FREE);
+        papers = new AddressDelay(clock, PAPERS_FREE);
+        shelves = new AddressDelay(clock, SHELVES_FREE);
+    }
+
+    public AddressDelay signIns() {
+        return signIns;
+    }
+
+    /** Counts an application from this address; returns the seconds to wait when there were too many, else 0. */
+    public long apply(String address) {
+        return take(applications, address);
+    }
+
+    /** Counts the use of an invitation or password link from this address; returns the seconds to wait, or 0. */
+    public long useLink(String address) {
+        return take(links, address);
+    }
+
+    /** Counts an attempt to validate a domain that this address requests; returns the seconds to wait, or 0. */
+    public long lookForProof(String address) {
+        return take(proofs, address);
+    }
+
+    /** Counts a consumer's report from this address; returns the seconds to wait, or 0. */
+    public long report(String address) {
+        return take(reports, address);
+    }
+
+    /** Counts a report PDF or certificate created for this address; returns the seconds to wait, or 0. */
+    public long drawPaper(String address) {
+        return take(papers, address);
+    }
+
+    /** Counts a new shelf of an owner at this address; returns the seconds to wait, or 0. */
+    public long makeShelf(String address) {
+        return take(shelves, address);
+    }
+
+    private static long take(AddressDelay delay, String address) {
+        long wait = delay.waitSeconds(address);
+        if (wait == 0) {
+            delay.tried(address);
+        }
+        return wait;
+    }
+}

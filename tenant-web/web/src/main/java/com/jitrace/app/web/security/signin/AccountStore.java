@@ -1,0 +1,64 @@
+package com.jitrace.app.web.security.signin;
+
+import com.jitrace.app.limit.Busy;
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SignedInPrincipal;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.security.enterprise.credential.Credential;
+import jakarta.security.enterprise.credential.UsernamePasswordCredential;
+import jakarta.security.enterprise.identitystore.CredentialValidationResult;
+import jakarta.security.enterprise.identitystore.IdentityStore;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks passwords and API keys for the container. */
+@ApplicationScoped
+public class AccountStore implements IdentityStore {
+    private final Accounts accounts;
+    private final SignInDelay delay;
+
+    @Inject
+    AccountStore(Accounts accounts, SignInDelay delay) {
+        this.accounts = accounts;
+        this.delay = delay;
+    }
+
+    @Override
+    public CredentialValidationResult validate(Credential credential) {
+        if (credential instanceof ProvenPerson proven) {
+            return valid(proven.who(), Set.of(Scope.ALL));
+        }
+        if (credential instanceof UsernamePasswordCredential typed) {
+            return signIn(typed);
+        }
+        return credential instanceof ApiKeyCredential presented
+                ? accounts.byApiKey(presented.key())
+                        .map(holder -> valid(holder.who(), holder.scopes()))
+                        .orElse(CredentialValidationResult.INVALID_RESULT)
+                : CredentialValidationResult.NOT_VALIDATED_RESULT;
+    }
+
+    private CredentialValidationResult signIn(UsernamePasswordCredential typed) {
+        try {
+            Accounts.SignIn outcome = accounts.signIn(typed.getCaller(), typed.getPasswordAsString());
+            if (outcome instanceof Accounts.Welcome welcome) {
+                return valid(welcome.who(), Set.of(Scope.ALL));
+            } else if (outcome instanceof Accounts.WaitFirst wait) {
+                delay.of(wait.seconds());
+            }
+        } catch (Busy busy) {
+            delay.because(busy);
+        }
+        return CredentialValidationResult.INVALID_RESULT;
+    }
+
+    private static CredentialValidationResult valid(SignedIn who, Set<Scope> scopes) {
+        return new CredentialValidationResult(
+                new SignedInPrincipal(who, scopes),
+                who.roles().stream().map(Role::name).collect(Collectors.toSet()));
+    }
+}

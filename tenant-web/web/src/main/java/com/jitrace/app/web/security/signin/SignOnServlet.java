@@ -1,0 +1,96 @@
+package com.jitrace.app.web.security.signin;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.signon.ProviderFault;
+import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.web.security.Answering;
+import com.jitrace.app.web.security.Problem;
+import com.jitrace.app.web.security.Refusal;
+import com.jitrace.app.web.security.Sessions;
+import com.jitrace.app.web.security.WebSettings;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Sends the browser to an organisation's identity provider, and takes it back. */
+@WebServlet("/sign-on/*")
+public class SignOnServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+    private static final Logger LOG = Logger.getLogger(SignOnServlet.class.getName());
+    private static final Pattern PATH = Pattern.compile("/([0-9a-f]{32})(/back)?");
+    private static final String LAST_ORGANISATION = "jitrace-organisation";
+    private static final int ATTEMPT_SECONDS_MAX = 900;
+    private static final int REMEMBERED_SECONDS = 365 * 24 * 3600;
+
+    @Inject
+    private transient SigningOn signOn;
+
+    @Inject
+    private transient SigningIn signIn;
+
+    @Inject
+    private transient WebSettings settings;
+
+    @Inject
+    private transient RandomGenerator chance;
+
+    /** The organisation at whose provider this browser signed in last. */
+    public static Optional<String> lastOrganisation(HttpServletRequest request) {
+        return ChoiceCookies.values(request, LAST_ORGANISATION)
+                .filter(id -> id.matches("[0-9a-f]{32}"))
+                .findFirst();
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Matcher path = PATH.matcher(String.valueOf(request.getPathInfo()));
+        if (!path.matches()) {
+            Answering.answer(request, response, Refusal.of(Problem.of(404)));
+            return;
+        }
+        OrganisationId organisation = new OrganisationId(path.group(1));
+        String next;
+        try {
+            next = path.group(2) == null ? begin(response, organisation) : finish(request, response, organisation);
+        } catch (ProviderFault fault) {
+            LOG.log(Level.INFO, "a sign-on for {0} failed: {1}", new Object[] {organisation, fault.getMessage()});
+            next = "/console/signin.xhtml?provider=" + fault.reason();
+        }
+        response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+        response.setHeader("Location", next);
+    }
+
+    private String begin(HttpServletResponse response, OrganisationId organisation) throws ProviderFault {
+        String attempt = Secrets.random(chance);
+        response.addCookie(Sessions.secretCookie(cookieName(), attempt, ATTEMPT_SECONDS_MAX, settings.tls()));
+        return signOn.begin(organisation, attempt).toString();
+    }
+
+    private String finish(HttpServletRequest request, HttpServletResponse response, OrganisationId organisation)
+            throws ProviderFault {
+        response.addCookie(Sessions.secretCookie(cookieName(), "", 0, settings.tls()));
+        SignedIn who = signOn.finish(
+                organisation,
+                ChoiceCookies.values(request, cookieName()).findFirst().orElse(""),
+                Objects.toString(request.getParameter("state"), ""),
+                Objects.toString(request.getParameter("code"), ""));
+        ChoiceCookies.keep(response, LAST_ORGANISATION, organisation.value(), REMEMBERED_SECONDS);
+        return signIn.admit(request, response, who) ? "/console/home.xhtml" : "/console/signin.xhtml";
+    }
+
+    private String cookieName() {
+        return settings.tls() ? "__Host-jitrace-sign-on" : "jitrace-sign-on";
+    }
+}
