@@ -109,15 +109,15 @@ class ItemPageTest {
                     new Reason(Question.ISSUED, Answer.FITS, "", ""), new Reason(question, Answer.DIFFERS, detail, ""));
             for (Language language : Language.values()) {
                 ItemPage page = page(verdict(State.OPEN, "Helan Estate", IN_PARIS, reasons), language);
-                assertThat(page.asks().stream()
+                assertThat(page.reasonsSection().asks().stream()
                                 .flatMap(ask -> ask.lines().stream())
                                 .toList())
-                        .extracting(ItemPage.Line::words)
+                        .extracting(ReasonsSection.Line::words)
                         .noneMatch(words -> words.contains("why."));
-                assertThat(page.asks().stream()
+                assertThat(page.reasonsSection().asks().stream()
                                 .flatMap(ask -> ask.lines().stream())
                                 .toList())
-                        .extracting(ItemPage.Line::kind)
+                        .extracting(ReasonsSection.Line::kind)
                         .noneMatch(kind -> kind.contains("mark."));
             }
         }
@@ -308,8 +308,8 @@ class ItemPageTest {
                 part("Cell", 96, later, ShownPart.Maker.SUPPLIER, ShownPart.Condition.HELD),
                 part("Fan", 2, TIME, ShownPart.Maker.BOTH, ShownPart.Condition.RECALLED),
                 part("Screw", 8, TIME, ShownPart.Maker.UNTOLD, ShownPart.Condition.IN_ORDER));
-        assertThat(page(withInside(inside), Language.ENGLISH).inside())
-                .extracting(ItemPage.Part::name, ItemPage.Part::words, ItemPage.Part::warning)
+        assertThat(page(withInside(inside), Language.ENGLISH).detailsSection().inside())
+                .extracting(DetailsSection.Part::name, DetailsSection.Part::words, DetailsSection.Part::warning)
                 .containsExactly(
                         tuple("Battery", "1 piece · built in on September 21, 2026 · made by Helan Estate", ""),
                         tuple(
@@ -323,14 +323,14 @@ class ItemPageTest {
                                         + " authorised supplier",
                                 "Helan Estate has recalled this part. Ask Helan Estate before you use the product."),
                         tuple("Screw", "8 pieces · built in on September 21, 2026", ""));
-        assertThat(page(withInside(inside), Language.CHINESE).inside())
-                .extracting(ItemPage.Part::words, ItemPage.Part::warning)
+        assertThat(page(withInside(inside), Language.CHINESE).detailsSection().inside())
+                .extracting(DetailsSection.Part::words, DetailsSection.Part::warning)
                 .containsExactly(
                         tuple("1件 · 2026年9月21日装入 · 由Helan Estate制造", ""),
                         tuple("96件 · 2026年9月21日至2026年10月31日装入 · 由授权供应商制造", "Helan Estate正在核查此零件。使用产品前请咨询Helan Estate。"),
                         tuple("2件 · 2026年9月21日装入 · 由Helan Estate及授权供应商制造", "Helan Estate已召回此零件。使用产品前请咨询Helan Estate。"),
                         tuple("8件 · 2026年9月21日装入", ""));
-        assertThat(page(withInside(List.of()), Language.ENGLISH).inside()).isEmpty();
+        assertThat(page(withInside(List.of()), Language.ENGLISH).detailsSection().inside()).isEmpty();
     }
 
     @Test
@@ -368,7 +368,7 @@ class ItemPageTest {
         ItemPage inChinese = page(verdict, Language.CHINESE);
         assertThat(inEnglish.headline() + " " + inEnglish.advice()).isEqualTo(english);
         assertThat(inChinese.headline() + inChinese.advice()).isEqualTo(chinese);
-        assertThat(inEnglish.asks().stream()
+        assertThat(inEnglish.reasonsSection().asks().stream()
                         .flatMap(ask -> ask.lines().stream())
                         .toList()
                         .get(0)

@@ -1,0 +1,96 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import com.jitrace.app.web.publicpage.ItemPage.Fact;
+
+/** Where an item came from and went: its origin, its stops and their map. */
+public final class JourneySection {
+    private static final Set<String> LEAVES_THE_MAKER = Set.of("release", "commission");
+
+    private final Verdict verdict;
+    private final Texts text;
+    private final Wording wording;
+    private final PageRequest asked;
+
+    JourneySection(Verdict verdict, Texts text, Wording wording, PageRequest asked) {
+        this.verdict = verdict;
+        this.text = text;
+        this.wording = wording;
+        this.asked = asked;
+    }
+
+    /** An event of the journey. */
+    public record Stop(String what, String when, String where, String who, String remark) {}
+
+    /** When and where the item left its maker; empty before that. */
+    public List<Fact> origin() {
+        List<Fact> facts = new ArrayList<>();
+        verdict.journey().stream()
+                .filter(step -> LEAVES_THE_MAKER.contains(step.event().act()))
+                .findFirst()
+                .ifPresent(step -> {
+                    facts.add(new Fact(
+                            text.say("origin.released"),
+                            wording.day(step.event().blockTime())));
+                    add(
+                            facts,
+                            "origin.place",
+                            Regions.withCity(step.city(), step.event().region(), text.language()));
+                    add(facts, "origin.lot", verdict.standing().lot());
+                    facts.add(new Fact(text.say("origin.by"), wording.author(step)));
+                });
+        return facts;
+    }
+
+    private void add(List<Fact> facts, String label, String value) {
+        if (!value.isEmpty()) {
+            facts.add(new Fact(text.say(label), value));
+        }
+    }
+
+    public List<Stop> journey() {
+        List<Verdict.Step> steps = verdict.journey();
+        List<Stop> stops = new ArrayList<>();
+        for (int i = 0; i < steps.size(); i++) {
+            Verdict.Step step = steps.get(i);
+            stops.add(new Stop(
+                    wording.act(step),
+                    wording.day(step.event().blockTime()),
+                    Regions.withCity(step.city(), step.event().region(), text.language()),
+                    wording.author(step),
+                    isOneSided(steps, i) ? text.say("journey.one-sided") : ""));
+        }
+        return stops;
+    }
+
+    /** Whether the journey has places for a map. */
+    public boolean isMappable() {
+        return verdict.journey().stream()
+                .anyMatch(step -> !step.event().region().isEmpty());
+    }
+
+    /** The map, if it was requested and has points. */
+    public List<JourneyMap> map() {
+        return asked.shown().contains(PageRequest.Extra.MAP)
+                ? Stream.of(JourneyMap.of(verdict.journey()))
+                        .filter(map -> !map.points().isEmpty())
+                        .toList()
+                : List.of();
+    }
+
+    /** Whether a shipment has no receipt yet, so that only one party has stated it. */
+    private static boolean isOneSided(List<Verdict.Step> steps, int at) {
+        return steps.get(at).event().act().equals("ship")
+                && steps.stream()
+                        .skip(at + 1L)
+                        .noneMatch(later -> later.event().act().equals("receive"));
+    }
+}

@@ -1,0 +1,47 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import com.jitrace.app.web.publicpage.ItemPage.Fact;
+
+/** What the chain proves about an item, and the data that identify this answer. */
+public final class ProofSection {
+    private static final Set<State> NOTHING_PROVED = Set.of(State.UNKNOWN, State.MISTYPED, State.UNAVAILABLE);
+
+    private final Verdict verdict;
+    private final Texts text;
+
+    ProofSection(Verdict verdict, Texts text) {
+        this.verdict = verdict;
+        this.text = text;
+    }
+
+    public String proofSentence() {
+        String which = NOTHING_PROVED.contains(verdict.state()) ? verdict.state().name() : "known";
+        return text.say("proof." + which, String.valueOf(verdict.record().height()));
+    }
+
+    public List<Fact> proof() {
+        List<Fact> facts = new ArrayList<>();
+        verdict.item().ifPresent(item -> facts.add(new Fact(text.say("proof.item"), item.ref() + "/" + item.index())));
+        if (verdict.record().blockTime() > 0) {
+            facts.add(new Fact(
+                    text.say("proof.certified"), Minute.of(verdict.record().blockTime())));
+        }
+        return facts;
+    }
+
+    /** Data that identify this answer: its reference, time and operator. */
+    public List<Fact> answer() {
+        return List.of(
+                new Fact(text.say("answer.reference"), verdict.reference()),
+                new Fact(text.say("proof.checked"), Minute.of(verdict.record().checkedAt())),
+                new Fact(text.say("proof.operator"), "JiTrace"));
+    }
+}
