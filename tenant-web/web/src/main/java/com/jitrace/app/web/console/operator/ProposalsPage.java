@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.governance.ChangingValidators;
+import com.jitrace.app.governance.InvitingBrandAdministrators;
 import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
 import com.jitrace.app.web.console.layout.Shell;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ProposalsPage {
     private final Proposals proposals;
+    private final InvitingBrandAdministrators inviting;
     private final Shell shell;
     private @Nullable List<Row> all;
     private String chosen = "";
@@ -26,8 +28,9 @@ public class ProposalsPage {
     private String paper = "";
 
     @Inject
-    ProposalsPage(Proposals proposals, Shell shell) {
+    ProposalsPage(Proposals proposals, InvitingBrandAdministrators inviting, Shell shell) {
         this.proposals = proposals;
+        this.inviting = inviting;
         this.shell = shell;
     }
 
@@ -100,7 +103,7 @@ public class ProposalsPage {
     }
 
     public @Nullable String inviteAgain(String id) {
-        Optional<String> token = proposals.inviteAgain(id);
+        Optional<String> token = inviting.inviteAgain(id);
         link = token.map(this::address).orElse("");
         return token.isPresent() ? null : shell.refuse(shell.say("proposals.nobody-to-invite"));
     }

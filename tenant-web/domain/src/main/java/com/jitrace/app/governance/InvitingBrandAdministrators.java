@@ -1,0 +1,33 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+/** Lets an operator invite the first administrator of an admitted brand again. */
+@ApplicationScoped
+@Allowed(Role.OPERATOR)
+public class InvitingBrandAdministrators {
+    private final UnitOfWork unitOfWork;
+    private final ProposalExecution execution;
+
+    @Inject
+    InvitingBrandAdministrators(UnitOfWork unitOfWork, ProposalExecution execution) {
+        this.unitOfWork = unitOfWork;
+        this.execution = execution;
+    }
+
+    /** A new link for the first administrator of a brand that the proposal with this id admitted, as long as no link was used. */
+    public Optional<String> inviteAgain(String id) {
+        SignedIn who = unitOfWork.user();
+        return unitOfWork
+                .inControlDatabase(session -> Optional.ofNullable(session.find(Proposal.class, id))
+                        .filter(found -> found.state() == Proposal.State.SENT))
+                .flatMap(found -> execution.invite(found, who));
+    }
+}

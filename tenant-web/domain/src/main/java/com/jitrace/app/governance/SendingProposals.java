@@ -1,0 +1,91 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.sync.outbox.Outbox;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.Locale;
+import java.util.Optional;
+import org.hibernate.Session;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+/** Sends a proposal with enough signatures to the chain, once. */
+@ApplicationScoped
+class SendingProposals {
+    private final UnitOfWork unitOfWork;
+    private final Outbox outbox;
+    private final Keyring keyring;
+    private final ProposalExecution execution;
+    private final ProposalReader reader;
+
+    @Inject
+    SendingProposals(UnitOfWork unitOfWork, Outbox outbox, Keyring keyring, ProposalExecution execution, ProposalReader reader) {
+        this.unitOfWork = unitOfWork;
+        this.outbox = outbox;
+        this.keyring = keyring;
+        this.execution = execution;
+        this.reader = reader;
+    }
+
+    /** Adds a proposal with enough signatures to the outbox. It can be repeated, and has no effect on other proposals. */
+    Optional<String> send(String id) {
+        SignedIn who = unitOfWork.user();
+        Optional<ProposalSignatures> ready =
+                unitOfWork.inControlDatabase(session -> Optional.ofNullable(session.find(Proposal.class, id))
+                        .filter(found -> found.state() == Proposal.State.READY)
+                        .map(found -> reader.ballot(session, found)));
+        if (ready.isEmpty()) {
+            return Optional.empty();
+        }
+        Proposal proposal = unitOfWork.inControlDatabase(session -> session.find(Proposal.class, id));
+        execution.before(proposal);
+        long row = intoOutbox(proposal, ready.get(), who);
+        boolean first = unitOfWork.inControlDatabase(session -> {
+            Proposal stored = session.find(Proposal.class, id, LockModeType.PESSIMISTIC_WRITE);
+            boolean mine = stored.state() == Proposal.State.READY;
+            if (mine) {
+                stored.sent(row, who.accountId(), unitOfWork.now());
+            }
+            return mine;
+        });
+        return first ? execution.after(proposal, who) : Optional.empty();
+    }
+
+    private long intoOutbox(Proposal proposal, ProposalSignatures ballot, SignedIn who) {
+        try {
+            return unitOfWork.inDatabaseOf(proposal.home(), session -> {
+                SentProposal known = session.find(SentProposal.class, proposal.id());
+                if (known != null) {
+                    return known.outboxId();
+                }
+                long row = outbox.add(
+                        session,
+                        proposal.home(),
+                        operatorParty(session),
+                        proposal.kind().name().toLowerCase(Locale.ROOT),
+                        who,
+                        ballot.signed());
+                session.persist(new SentProposal(proposal.id(), row));
+                session.flush();
+                return row;
+            });
+        } catch (RuntimeException raced) {
+            return unitOfWork
+                    .inDatabaseOf(
+                            proposal.home(),
+                            session -> Optional.ofNullable(session.find(SentProposal.class, proposal.id())))
+                    .map(SentProposal::outboxId)
+                    .orElseThrow(() -> raced);
+        }
+    }
+
+    private String operatorParty(Session session) {
+        return keyring.partyKeys(session).stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))
+                .partyId();
+    }
+}

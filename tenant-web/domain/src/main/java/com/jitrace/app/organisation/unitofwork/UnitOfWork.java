@@ -1,0 +1,67 @@
+package com.jitrace.app.organisation.unitofwork;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/**
+ * What a use case needs to store a decision of the signed-in user: who decides, when, under which id, and in which transaction. Each call that
+ * takes work is one transaction by the rules of {@link Databases}, so the work may be repeated.
+ */
+@ApplicationScoped
+public class UnitOfWork {
+    private final Databases databases;
+    private final CurrentUser currentUser;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    @Inject
+    UnitOfWork(Databases databases, CurrentUser currentUser, Clock clock, RandomGenerator random) {
+        this.databases = databases;
+        this.currentUser = currentUser;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** The signed-in user; throws {@link NotAllowed} when there is none. */
+    public SignedIn user() {
+        return currentUser.required();
+    }
+
+    /** The present time in milliseconds since 1970. */
+    public long now() {
+        return clock.millis();
+    }
+
+    /** An id for a new row: 32 random hex digits. */
+    public String newId() {
+        return OrganisationId.random(random).value();
+    }
+
+    /** Runs the work in the database of the signed-in user's organisation; throws {@link NotAllowed} when no one is signed in. */
+    public <T> T inOwnDatabase(Function<Session, T> work) {
+        return databases.of(user().organisation(), work);
+    }
+
+    /** Runs the work in this organisation's database; the caller has checked that the user may reach it. */
+    public <T> T inDatabaseOf(OrganisationId organisation, Function<Session, T> work) {
+        return databases.of(organisation, work);
+    }
+
+    public <T> T inControlDatabase(Function<Session, T> work) {
+        return databases.control(work);
+    }
+
+    /** Registers an action that runs after the commit of the open transaction, and never after a rollback. */
+    public void afterCommit(Runnable action) {
+        databases.afterCommit(action);
+    }
+}
