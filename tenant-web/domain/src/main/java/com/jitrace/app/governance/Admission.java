@@ -1,12 +1,11 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,7 +20,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /**
  * Proposes to admit organisations: brands with a licence, and partners of a brand with their own party for it. A proposal takes effect when k
@@ -47,23 +45,16 @@ public class Admission {
      */
     public record First(String login, String contact, String application) {}
 
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Databases databases;
     private final Keyring keyring;
     private final Outbox outbox;
     private final Proposals proposals;
 
     @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    private CurrentUser user;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Admission(Organisations organisations, Databases databases, Keyring keyring, Outbox outbox, Proposals proposals) {
+    Admission(UnitOfWork unitOfWork, Organisations organisations, Keyring keyring, Outbox outbox, Proposals proposals) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.databases = databases;
         this.keyring = keyring;
         this.outbox = outbox;
         this.proposals = proposals;
@@ -74,7 +65,7 @@ public class Admission {
      * it, so every first proposal of an installation calls this.
      */
     public Optional<Proposals.Stands> foundOperator(String name) {
-        OrganisationId home = user.required().organisation();
+        OrganisationId home = unitOfWork.user().organisation();
         if (proposals.foundingStands(home)) {
             return Optional.empty();
         }
@@ -97,9 +88,9 @@ public class Admission {
 
     /** Proposes to admit a brand and to grant its first licence. The platform has no data of the brand until k operators have signed. */
     public Proposals.Stands proposeBrand(Newcomer brand, First first, Grant grant) {
-        foundOperator(user.required().organisationName());
+        foundOperator(unitOfWork.user().organisationName());
         OrganisationId id = organisations.prepare();
-        String party = OrganisationId.random(chance).value();
+        String party = unitOfWork.newId();
         PartyKey key = partyKey(id, id, party);
         List<String> prefixes = brand.prefixes().isBlank()
                 ? List.of()
@@ -128,7 +119,7 @@ public class Admission {
     public Proposals.Stands grantLicence(OrganisationId brand, Grant grant) {
         Organisation known = known(brand, Organisation.Kind.BRAND);
         String party = organisations.brandParty(brand);
-        foundOperator(user.required().organisationName());
+        foundOperator(unitOfWork.user().organisationName());
         return proposals.propose(
                 Proposal.Kind.LICENCE,
                 known.name() + ", " + grant.codes(),
@@ -143,14 +134,14 @@ public class Admission {
         if (organisations.findParty(partner, brand).isPresent()) {
             return Optional.empty();
         }
-        foundOperator(user.required().organisationName());
-        String party = OrganisationId.random(chance).value();
+        foundOperator(unitOfWork.user().organisationName());
+        String party = unitOfWork.newId();
         PartyKey key = partyKey(partner, brand, party);
-        SignedIn operator = user.required();
-        String nameCommit = databases.of(
+        SignedIn operator = unitOfWork.user();
+        String nameCommit = unitOfWork.inDatabaseOf(
                 operator.organisation(),
                 session -> outbox.commit(session, CanonicalJson.EMPTY.with("name", organisation.name())));
-        databases.control(session -> {
+        unitOfWork.inControlDatabase(session -> {
             ProposalExecution.request(session, brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerRequest.State.PROPOSED));
             return true;
@@ -174,11 +165,11 @@ public class Admission {
     }
 
     private PartyKey partyKey(OrganisationId organisation, OrganisationId tenant, String party) {
-        return databases.of(organisation, session -> keyring.partyKey(session, organisation, party, tenant));
+        return unitOfWork.inDatabaseOf(organisation, session -> keyring.partyKey(session, organisation, party, tenant));
     }
 
     private Licence licence(String brandParty, Grant grant) {
-        return new Licence(List.of(), OrganisationId.random(chance).value(), brandParty, grant.codes(), grant.until());
+        return new Licence(List.of(), unitOfWork.newId(), brandParty, grant.codes(), grant.until());
     }
 
     private static String base64(PartyKey key) {

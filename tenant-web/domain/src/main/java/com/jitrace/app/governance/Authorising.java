@@ -1,10 +1,9 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -19,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /** Lets a brand authorise partners within a scope, and revoke authorisations. */
 @ApplicationScoped
@@ -36,30 +34,25 @@ public class Authorising {
      */
     public record Scope(Set<Act> acts, Set<String> products, Set<String> regions, long from, long until) {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Outbox outbox;
     private final ReadModel model;
-    private final CurrentUser user;
 
     @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    Authorising(Databases databases, Organisations organisations, Outbox outbox, ReadModel model, CurrentUser user) {
-        this.databases = databases;
+    Authorising(UnitOfWork unitOfWork, Organisations organisations, Outbox outbox, ReadModel model) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.outbox = outbox;
         this.model = model;
-        this.user = user;
     }
 
     /** Authorises a partner; returns the id of the row in the brand's outbox. */
     public long authorise(String partnerParty, Scope scope) {
-        SignedIn admin = user.required();
+        SignedIn admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
         Authorise statement = new Authorise(
-                OrganisationId.random(chance).value(),
+                unitOfWork.newId(),
                 partnerParty,
                 scope.products().stream().sorted().toList(),
                 scope.regions().stream().sorted().toList(),
@@ -68,16 +61,16 @@ public class Authorising {
                 scope.until(),
                 Optional.empty());
         String party = organisations.brandParty(brand);
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 brand, session -> outbox.add(session, brand, party, "authorise", admin, List.of(statement)));
     }
 
     /** Revokes an authorisation; returns the id of the row in the brand's outbox. */
     public long revoke(String authorisation) {
-        SignedIn admin = user.required();
+        SignedIn admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
         String party = organisations.brandParty(brand);
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 brand,
                 session -> outbox.add(session, brand, party, "revoke", admin, List.of(new Revoke(authorisation))));
     }
@@ -85,6 +78,6 @@ public class Authorising {
     /** The authorisations of this brand on the chain. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<CertifiedAuthorisation> all() {
-        return databases.of(user.required().organisation(), model::authorisations);
+        return unitOfWork.inOwnDatabase(model::authorisations);
     }
 }

@@ -1,22 +1,19 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /**
  * Lets a brand propose partners: a new organisation, which gets a link, or an existing one by its reference. The operators then admit the partner's
@@ -64,36 +61,22 @@ public class InvitingPartners {
 
     private static final int REQUESTS_MAX = 500;
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Invitations invitations;
     private final Applying applying;
-    private final CurrentUser user;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    InvitingPartners(
-            Databases databases,
-            Organisations organisations,
-            Invitations invitations,
-            Applying applying,
-            CurrentUser user) {
-        this.databases = databases;
+    InvitingPartners(UnitOfWork unitOfWork, Organisations organisations, Invitations invitations, Applying applying) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.invitations = invitations;
         this.applying = applying;
-        this.user = user;
     }
 
     /** Creates a new organisation. With the returned link its first account can be opened, which can then invite others. */
     public Outcome inviteNew(String name, String login, Trade trade) {
-        SignedIn admin = user.required();
+        SignedIn admin = unitOfWork.user();
         if (!BrandRequest.isName(name)) {
             return new NotInvited("apply.name-bad");
         }
@@ -121,7 +104,7 @@ public class InvitingPartners {
 
     /** Asks the operators to admit an existing organisation, which told the brand its reference. */
     public Outcome inviteKnown(String reference) {
-        SignedIn admin = user.required();
+        SignedIn admin = unitOfWork.user();
         Optional<Organisation> partner = reference.matches("[0-9a-f]{32}")
                 ? organisations
                         .find(new OrganisationId(reference))
@@ -136,20 +119,20 @@ public class InvitingPartners {
     }
 
     private boolean ask(SignedIn admin, OrganisationId partner) {
-        return databases.control(session -> {
+        return unitOfWork.inControlDatabase(session -> {
             String brand = admin.organisationId();
             if (ProposalExecution.request(session, brand, partner.value()).isPresent()) {
                 return false;
             }
             session.persist(new PartnerRequest(
-                    OrganisationId.random(chance).value(), brand, partner.value(), admin.accountId(), clock.millis()));
+                    unitOfWork.newId(), brand, partner.value(), admin.accountId(), unitOfWork.now()));
             return true;
         });
     }
 
     /** The partners that this brand proposed. */
     public List<Waiting> requests() {
-        String own = user.required().organisationId();
+        String own = unitOfWork.user().organisationId();
         return all().stream().filter(waiting -> waiting.brandId().equals(own)).toList();
     }
 
@@ -162,7 +145,7 @@ public class InvitingPartners {
     }
 
     private List<Waiting> all() {
-        return databases.control(session ->
+        return unitOfWork.inControlDatabase(session ->
                 session
                         .createQuery("from PartnerRequest r order by r.createdAt, r.id", PartnerRequest.class)
                         .list()

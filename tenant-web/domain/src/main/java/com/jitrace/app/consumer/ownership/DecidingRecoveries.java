@@ -1,12 +1,11 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -28,25 +27,22 @@ public class DecidingRecoveries {
     /** A case with what the record says of its item. */
     public record CaseFile(RecoveryCase request, OwnableItem item, RecoveryCase.Stage stage) {}
 
-    private final Databases databases;
+    @Inject
+    private Outbox outbox;
+
+    private final UnitOfWork unitOfWork;
+    private final LeftBrands left;
+    private final Sponsors sponsors;
     private final OwnableItems items;
     private final OwnerRelay relay;
-    private final Outbox outbox;
-    private final CurrentUser user;
 
     @Inject
-    private LeftBrands left;
-
-    @Inject
-    private Sponsors sponsors;
-
-    @Inject
-    DecidingRecoveries(Databases databases, OwnableItems items, OwnerRelay relay, Outbox outbox, CurrentUser user) {
-        this.databases = databases;
+    DecidingRecoveries(UnitOfWork unitOfWork, LeftBrands left, Sponsors sponsors, OwnableItems items, OwnerRelay relay) {
+        this.unitOfWork = unitOfWork;
+        this.left = left;
+        this.sponsors = sponsors;
         this.items = items;
         this.relay = relay;
-        this.outbox = outbox;
-        this.user = user;
     }
 
     /** The oldest cases that wait for a decision, then the newest others. */
@@ -59,16 +55,14 @@ public class DecidingRecoveries {
     }
 
     public long waiting() {
-        if (user.required().has(Role.OPERATOR)) {
+        if (unitOfWork.user().has(Role.OPERATOR)) {
             return files(Sql.of("decision = 'ASKED' LIMIT ?", ROWS_MAX)).count();
         }
-        return databases.of(
-                user.required().organisation(),
-                Sql.of("SELECT COUNT(*) FROM owner_recovery WHERE decision = 'ASKED'")::number);
+        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM owner_recovery WHERE decision = 'ASKED'")::number);
     }
 
     private Stream<CaseFile> files(Sql condition) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         return who.has(Role.OPERATOR)
                 ? left.withCases().stream()
                         .flatMap(brand -> files(brand, condition))
@@ -77,13 +71,13 @@ public class DecidingRecoveries {
     }
 
     private Stream<CaseFile> files(OrganisationId brand, Sql condition) {
-        return databases.of(brand, session -> RecoveryCase.where(session, condition)).stream()
+        return unitOfWork.inDatabaseOf(brand, session -> RecoveryCase.where(session, condition)).stream()
                 .flatMap(one -> items.find(one.code()).stream()
                         .map(item -> new CaseFile(one, item, relay.read(item, session -> one.stage(session, item)))));
     }
 
     public OwnerAnswer<RecoveryCase.Stage> decide(String id, boolean announce) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         Caller.requireRecentFactor();
         Sql undecided = Sql.of("id = ? AND decision = 'ASKED'", Sql.ascii(id));
         Optional<CaseFile> file = files(undecided).findFirst();

@@ -1,12 +1,11 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -18,7 +17,6 @@ import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,31 +51,25 @@ public class DescribingProducts {
         }
     }
 
-    private final Databases databases;
+    @Inject
+    private Outbox outbox;
+
+    @Inject
+    private Packs packs;
+
+    private final UnitOfWork unitOfWork;
+    private final Versions versions;
+    private final Pictures pictures;
+    private final ProductFiles files;
     private final Organisations organisations;
-    private final Outbox outbox;
-    private final Packs packs;
-    private final CurrentUser user;
 
     @Inject
-    private Versions versions;
-
-    @Inject
-    private Pictures pictures;
-
-    @Inject
-    private ProductFiles files;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    DescribingProducts(Databases databases, Organisations organisations, Outbox outbox, Packs packs, CurrentUser user) {
-        this.databases = databases;
+    DescribingProducts(UnitOfWork unitOfWork, Versions versions, Pictures pictures, ProductFiles files, Organisations organisations) {
+        this.unitOfWork = unitOfWork;
+        this.versions = versions;
+        this.pictures = pictures;
+        this.files = files;
         this.organisations = organisations;
-        this.outbox = outbox;
-        this.packs = packs;
-        this.user = user;
     }
 
     /** Checks a catalogue; writes nothing. */
@@ -88,9 +80,7 @@ public class DescribingProducts {
     /** The published data of the signed-in brand's product with this GTIN. */
     public Optional<ProductData> published(String gtin) {
         return Gtin.read(gtin)
-                .flatMap(read -> databases.of(
-                        user.required().organisation(),
-                        session -> Versions.product(session, read).map(Product::sheet)));
+                .flatMap(read -> unitOfWork.inOwnDatabase(session -> Versions.product(session, read).map(Product::sheet)));
     }
 
     /** Imports a catalogue whose encoding is known. */
@@ -107,10 +97,10 @@ public class DescribingProducts {
         if (!content.problems().isEmpty()) {
             return new Faulty(content.problems());
         }
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         OrganisationId brand = who.organisation();
         String party = organisations.brandParty(brand);
-        return databases.of(brand, session -> {
+        return unitOfWork.inDatabaseOf(brand, session -> {
             List<Versions.Change> changes = new ArrayList<>();
             for (CatalogueFile.Row row : content.rows()) {
                 ProductData sheet = Versions.product(session, row.gtin())
@@ -130,7 +120,7 @@ public class DescribingProducts {
 
     /** The same with words in further languages. Languages that are not named keep their words; {@link Translation#NONE} removes them. */
     public Import take(ProductForm form, Map<String, Translation> translations) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
         return checked(
                 form,
@@ -145,7 +135,7 @@ public class DescribingProducts {
     /** Checks the same data and keeps them as the {@linkplain ProductDrafts draft} for their GTIN; readers see nothing of it. */
     public Import keepAsDraft(ProductForm form, Map<String, Translation> translations) {
         return checked(form, translations, (session, gtin, sheet) -> {
-            ProductDrafts.keep(session, gtin, sheet, clock.millis());
+            ProductDrafts.keep(session, gtin, sheet, unitOfWork.now());
             return new Described(0, 0);
         });
     }
@@ -166,7 +156,7 @@ public class DescribingProducts {
         if (!problems.isEmpty()) {
             return new Faulty(problems);
         }
-        return databases.of(user.required().organisation(), session -> {
+        return unitOfWork.inOwnDatabase(session -> {
             if (!pictures.has(session, draft.pictures())) {
                 return new Faulty(List.of(RowProblem.of(0, "pictures", "", "product.unknown-picture")));
             }
@@ -208,7 +198,7 @@ public class DescribingProducts {
     /** The first GTIN of the brand's first prefix, for an example; one for use inside a company (GS1 prefix 20) if it has none. */
     public String firstGtin() {
         String prefix = organisations
-                .find(user.required().organisation())
+                .find(unitOfWork.user().organisation())
                 .map(brand -> brand.prefixes().split("\\D")[0])
                 .filter(first -> !first.isEmpty())
                 .orElse("20");
@@ -224,7 +214,7 @@ public class DescribingProducts {
     /** The versions of a product of the signed-in brand, newest first; empty for an unknown product. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<ProductVersion> versions(String product) {
-        return databases.of(user.required().organisation(), session -> Versions.of(session, product));
+        return unitOfWork.inOwnDatabase(session -> Versions.of(session, product));
     }
 
     private CatalogueFile.Content read(byte[] file) {
@@ -240,7 +230,7 @@ public class DescribingProducts {
     /** The operators have verified the GS1 prefixes of each brand. A GTIN outside them belongs to another company. */
     private Optional<RowProblem> foreign(int row, Gtin gtin) {
         String prefixes = organisations
-                .find(user.required().organisation())
+                .find(unitOfWork.user().organisation())
                 .map(Organisation::prefixes)
                 .orElse("");
         return gtin.isUnder(prefixes)

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
@@ -9,13 +9,11 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -53,21 +51,16 @@ public class FetchingCodeExports {
     /** The brand has no such export, its file is not written yet, or the file was deleted because of its age. */
     public record NoExport() implements Linking {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final SecurityLog log;
     private final Jobs jobs;
-    private final CurrentUser user;
-    private final Clock clock;
     private final RandomGenerator chance;
 
     @Inject
-    private SecurityLog log;
-
-    @Inject
-    FetchingCodeExports(Databases databases, Jobs jobs, CurrentUser user, Clock clock, RandomGenerator chance) {
-        this.databases = databases;
+    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, RandomGenerator chance) {
+        this.unitOfWork = unitOfWork;
+        this.log = log;
         this.jobs = jobs;
-        this.user = user;
-        this.clock = clock;
         this.chance = chance;
     }
 
@@ -83,11 +76,11 @@ public class FetchingCodeExports {
         if (jobs.secret(CodeExport.KIND, job).isEmpty()) {
             return new NoExport();
         }
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         byte[] secret = new byte[TOKEN_BYTES];
         chance.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             session.find(Job.class, job, LockModeType.PESSIMISTIC_WRITE);
             long given = session.createQuery("select count(l) from CodeLink l where l.jobId = :job", Long.class)
                     .setParameter("job", job)
@@ -95,29 +88,29 @@ public class FetchingCodeExports {
             if (given >= LINKS_MAX) {
                 return new TooMany();
             }
-            long expiresAt = clock.millis() + LINK_VALID.toMillis();
-            session.persist(new CodeLink(hash(token), job, who, clock.millis(), expiresAt));
+            long expiresAt = unitOfWork.now() + LINK_VALID.toMillis();
+            session.persist(new CodeLink(hash(token), job, who, unitOfWork.now(), expiresAt));
             return new Linked(token, expiresAt);
         });
     }
 
     /** The file of a link, which cannot be used again; empty when the link was used, has expired or does not exist. */
     public Optional<Jobs.Readable> fetch(String token) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         String hash = hash(token);
-        Optional<String> job = databases.of(
+        Optional<String> job = unitOfWork.inDatabaseOf(
                 who.organisation(),
                 session ->
                         Optional.ofNullable(session.find(CodeLink.class, hash)).map(CodeLink::jobId));
         Optional<Jobs.Readable> file = job.flatMap(id -> jobs.secret(CodeExport.KIND, id));
-        return file.filter(readable -> databases.of(who.organisation(), session -> {
+        return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), session -> {
             CodeLink link = session.find(CodeLink.class, hash, LockModeType.PESSIMISTIC_WRITE);
-            if (!link.worksAt(clock.millis())) {
+            if (!link.worksAt(unitOfWork.now())) {
                 return false;
             }
-            link.used(clock.millis());
+            link.used(unitOfWork.now());
             Job written = session.find(Job.class, link.jobId());
-            session.persist(new CodeDownload(written.subject(), who, link.jobId(), readable.result(), clock.millis()));
+            session.persist(new CodeDownload(written.subject(), who, link.jobId(), readable.result(), unitOfWork.now()));
             log.record(
                     session, who, SecurityEvent.Kind.EXPORT, readable.result().name());
             return true;
@@ -126,9 +119,7 @@ public class FetchingCodeExports {
 
     /** The downloads, newest first. */
     public List<CodeDownload> downloads() {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery("from CodeDownload d order by d.id desc", CodeDownload.class)
+        return unitOfWork.inOwnDatabase(session -> session.createQuery("from CodeDownload d order by d.id desc", CodeDownload.class)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }

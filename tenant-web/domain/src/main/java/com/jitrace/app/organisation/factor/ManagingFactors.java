@@ -1,16 +1,14 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.session.FactorDue;
-import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -31,31 +29,25 @@ public class ManagingFactors {
     private static final int DEVICES_MAX = 10;
 
     @Inject
-    private Sealing sealing;
+    private SecurityLog log;
 
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final Sealing sealing;
+    private final RandomGenerator chance;
     private final Passkeys passkeys;
     private final Assurances assurances;
-    private final SecurityLog log;
-    private final CurrentUser user;
 
     @Inject
-    ManagingFactors(Databases databases, Passkeys passkeys, Assurances assurances, SecurityLog log, CurrentUser user) {
-        this.databases = databases;
+    ManagingFactors(UnitOfWork unitOfWork, Sealing sealing, RandomGenerator chance, Passkeys passkeys, Assurances assurances) {
+        this.unitOfWork = unitOfWork;
+        this.sealing = sealing;
+        this.chance = chance;
         this.passkeys = passkeys;
         this.assurances = assurances;
-        this.log = log;
-        this.user = user;
     }
 
     public List<Factor> own() {
-        return databases.control(session -> Factor.of(session, user.required().accountId()));
+        return unitOfWork.inControlDatabase(session -> Factor.of(session, unitOfWork.user().accountId()));
     }
 
     /** Passkeys and apps. */
@@ -69,16 +61,16 @@ public class ManagingFactors {
     }
 
     public Change addPasskey(String label, String answer) {
-        return passkeys.made(answer, user.required().accountId(), label.strip())
+        return passkeys.made(answer, unitOfWork.user().accountId(), label.strip())
                 .map(this::add)
                 .orElseGet(() -> new NotChanged("factors.passkey-refused"));
     }
 
     /** @param code shows that the app has the secret */
     public Change addApp(String label, String secret, String code) {
-        String own = user.required().accountId();
+        String own = unitOfWork.user().accountId();
         Optional<Long> step = AppCodes.isSecret(secret)
-                ? AppCodes.step(secret, RecoveryCodes.tidy(code), clock.millis())
+                ? AppCodes.step(secret, RecoveryCodes.tidy(code), unitOfWork.now())
                 : Optional.empty();
         if (step.isEmpty()) {
             return new NotChanged("factors.code-wrong");
@@ -89,7 +81,7 @@ public class ManagingFactors {
                 Factor.Kind.APP,
                 label.strip(),
                 sealing.seal(ShowingFactors.SEALED_AS, own, secret));
-        app.use(step.get(), clock.millis());
+        app.use(step.get(), unitOfWork.now());
         return add(app);
     }
 
@@ -105,7 +97,7 @@ public class ManagingFactors {
                 return new NotChanged("factors.too-many");
             }
             session.persist(factor);
-            databases.afterCommit(() -> assurances.confirm(Caller.current().session()));
+            unitOfWork.afterCommit(() -> assurances.confirm(Caller.current().session()));
             return changed(
                     SecurityEvent.Kind.FACTOR_ADDED,
                     factor.label(),
@@ -122,7 +114,7 @@ public class ManagingFactors {
             if (found.isEmpty()) {
                 return new NotChanged("factors.unknown");
             }
-            if (last && RequiringFactors.isRequired(session, user.required())) {
+            if (last && RequiringFactors.isRequired(session, unitOfWork.user())) {
                 return new NotChanged("factors.last");
             }
             (last ? all : List.of(found.get())).forEach(session::remove);
@@ -136,7 +128,7 @@ public class ManagingFactors {
                 : changed(
                         SecurityEvent.Kind.RECOVERY_CODES,
                         "",
-                        RecoveryCodes.renew(session, user.required().accountId(), chance)));
+                        RecoveryCodes.renew(session, unitOfWork.user().accountId(), chance)));
     }
 
     /** Whether the person must sign in again before a first factor is taken. */
@@ -154,12 +146,12 @@ public class ManagingFactors {
         }
         return isSignInTooOld()
                 ? new NotChanged("factors.sign-in-again")
-                : databases.control(session ->
-                        work.apply(session, Factor.of(session, user.required().accountId())));
+                : unitOfWork.inControlDatabase(session ->
+                        work.apply(session, Factor.of(session, unitOfWork.user().accountId())));
     }
 
     private Change changed(SecurityEvent.Kind kind, String subject, List<String> codes) {
-        databases.afterCommit(() -> log.record(user.required(), kind, subject));
+        unitOfWork.afterCommit(() -> log.record(unitOfWork.user(), kind, subject));
         return new Changed(codes);
     }
 }

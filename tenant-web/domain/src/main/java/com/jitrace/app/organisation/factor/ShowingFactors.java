@@ -1,18 +1,16 @@
 package com.jitrace.app.organisation.factor;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.AccountState;
 import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -22,35 +20,29 @@ public class ShowingFactors {
     static final String SEALED_AS = "app secret";
 
     @Inject
-    private Accounts accounts;
+    private Assurances assurances;
 
     @Inject
-    private WrongTries tries;
+    private SecurityLog log;
 
-    @Inject
-    private Sealing sealing;
-
-    @Inject
-    private Clock clock;
-
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final Accounts accounts;
+    private final WrongTries tries;
+    private final Sealing sealing;
     private final Passkeys passkeys;
-    private final Assurances assurances;
-    private final SecurityLog log;
-    private final CurrentUser user;
 
     @Inject
-    ShowingFactors(Databases databases, Passkeys passkeys, Assurances assurances, SecurityLog log, CurrentUser user) {
-        this.databases = databases;
+    ShowingFactors(UnitOfWork unitOfWork, Accounts accounts, WrongTries tries, Sealing sealing, Passkeys passkeys) {
+        this.unitOfWork = unitOfWork;
+        this.accounts = accounts;
+        this.tries = tries;
+        this.sealing = sealing;
         this.passkeys = passkeys;
-        this.assurances = assurances;
-        this.log = log;
-        this.user = user;
     }
 
     /** The enabled account whose passkey gave this answer. */
     public Optional<SignedIn> signIn(String answer) {
-        return databases.control(session -> passkeys.use(session, answer)).flatMap(passkey -> {
+        return unitOfWork.inControlDatabase(session -> passkeys.use(session, answer)).flatMap(passkey -> {
             Optional<SignedIn> who = accounts.standing(passkey.accountId()).map(AccountState::who);
             who.ifPresent(person -> log.record(person, SecurityEvent.Kind.SIGN_IN, passkey.label()));
             return who;
@@ -59,22 +51,22 @@ public class ShowingFactors {
 
     /** Returns the key of a text when it is refused. */
     public Optional<String> passkey(String answer) {
-        String own = user.required().accountId();
+        String own = unitOfWork.user().accountId();
         return settle(
-                databases
-                        .control(session -> passkeys.use(session, answer))
+                unitOfWork
+                        .inControlDatabase(session -> passkeys.use(session, answer))
                         .filter(found -> found.accountId().equals(own)),
                 "factors.passkey-refused");
     }
 
     /** The same for the code of an app or a recovery code. Tries count for the account from all nets together: the caller has the password. */
     public Optional<String> code(String typed) {
-        String own = user.required().accountId();
+        String own = unitOfWork.user().accountId();
         String name = "factor " + own;
         if (tries.take(name, "") > 0) {
             return Optional.of("password.wait");
         }
-        Optional<Factor> shown = databases.control(session -> Factor.of(session, own).stream()
+        Optional<Factor> shown = unitOfWork.inControlDatabase(session -> Factor.of(session, own).stream()
                 .filter(one -> use(session, one, RecoveryCodes.tidy(typed)))
                 .findFirst());
         shown.ifPresent(one -> tries.forgive(name, ""));
@@ -87,18 +79,18 @@ public class ShowingFactors {
             return true;
         }
         return factor.kind() == Factor.Kind.APP
-                && AppCodes.step(sealing.open(SEALED_AS, factor.accountId(), factor.material()), code, clock.millis())
-                        .map(step -> factor.use(step, clock.millis()))
+                && AppCodes.step(sealing.open(SEALED_AS, factor.accountId(), factor.material()), code, unitOfWork.now())
+                        .map(step -> factor.use(step, unitOfWork.now()))
                         .orElse(false);
     }
 
     private Optional<String> settle(Optional<Factor> shown, String refusal) {
         if (shown.isEmpty()) {
-            log.record(user.required(), SecurityEvent.Kind.FACTOR_REFUSED, "");
+            log.record(unitOfWork.user(), SecurityEvent.Kind.FACTOR_REFUSED, "");
             return Optional.of(refusal);
         }
         log.record(
-                user.required(),
+                unitOfWork.user(),
                 shown.get().kind() == Factor.Kind.RECOVERY
                         ? SecurityEvent.Kind.RECOVERED
                         : SecurityEvent.Kind.FACTOR_SHOWN,

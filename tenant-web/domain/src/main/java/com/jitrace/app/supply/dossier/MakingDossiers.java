@@ -1,13 +1,12 @@
 package com.jitrace.app.supply.dossier;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.StoredRecord;
@@ -64,27 +63,22 @@ public class MakingDossiers {
     /** This organisation knows no such item. */
     public record Unknown() implements Outcome {}
 
-    private final Databases databases;
+    @Inject
+    private ChainGateway chain;
+
+    private final UnitOfWork unitOfWork;
+    private final SecurityLog log;
     private final TracingParts tracing;
     private final ToldEntries told;
     private final NamedDocuments named;
-    private final ChainGateway chain;
 
     @Inject
-    private CurrentUser user;
-
-    @Inject
-    private SecurityLog log;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    MakingDossiers(
-            Databases databases, TracingParts tracing, ToldEntries told, NamedDocuments named, ChainGateway chain) {
-        this.databases = databases;
+    MakingDossiers(UnitOfWork unitOfWork, SecurityLog log, TracingParts tracing, ToldEntries told, NamedDocuments named) {
+        this.unitOfWork = unitOfWork;
+        this.log = log;
         this.tracing = tracing;
         this.told = told;
         this.named = named;
-        this.chain = chain;
     }
 
     /**
@@ -93,7 +87,7 @@ public class MakingDossiers {
      * @param of the item's code, link or name
      */
     public Outcome read(String of) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         Optional<Trace> trace = tracing.readBack(of);
         if (trace.isEmpty()) {
             return new Unknown();
@@ -107,7 +101,7 @@ public class MakingDossiers {
         if (beginnings != 1 || items.isEmpty() || items.get(0).count() != 1) {
             return new NotMade("dossier.one-item");
         }
-        SortedSet<Long> leaves = databases.of(who.organisation(), session -> told.leaves(session, trace.get()));
+        SortedSet<Long> leaves = unitOfWork.inDatabaseOf(who.organisation(), session -> told.leaves(session, trace.get()));
         if (trace.get().more() || trace.get().deeper() || leaves.size() > ENTRIES_MAX) {
             return new NotMade("dossier.too-large");
         }
@@ -124,7 +118,7 @@ public class MakingDossiers {
         SortedSet<String> hashes = texts.stream()
                 .flatMap(text -> NamedDocuments.hashes(text).stream())
                 .collect(Collectors.toCollection(java.util.TreeSet::new));
-        List<Opening> records = databases.of(self, session -> records(session, items, hashes));
+        List<Opening> records = unitOfWork.inDatabaseOf(self, session -> records(session, items, hashes));
         records.forEach(record -> texts.add(NamedDocuments.text(record.canonicalValue())));
         Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(self, texts);
         if (documents.isEmpty()) {

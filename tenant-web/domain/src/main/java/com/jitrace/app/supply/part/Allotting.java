@@ -1,21 +1,17 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Lets a manufacturer set how many codes of a part number a supplier may draw. The supplier must have an authorisation to commission them. */
@@ -36,35 +32,25 @@ public class Allotting {
     /** An allotment for the manufacturer's list. */
     public record Row(String party, String supplier, String product, String part, long granted, long drawn) {}
 
-    private final Databases databases;
+    @Inject
+    private Mandates mandates;
+
+    @Inject
+    private Partners partners;
+
+    private final UnitOfWork unitOfWork;
+    private final Catalogue catalogue;
+    private final QuotaReservation reserving;
+    private final Customers customers;
     private final Allotments allotments;
-    private final Mandates mandates;
-    private final Partners partners;
-    private final CurrentUser user;
 
     @Inject
-    private Catalogue catalogue;
-
-    @Inject
-    private QuotaReservation reserving;
-
-    @Inject
-    private Customers customers;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Allotting(Databases databases, Allotments allotments, Mandates mandates, Partners partners, CurrentUser user) {
-        this.databases = databases;
+    Allotting(UnitOfWork unitOfWork, Catalogue catalogue, QuotaReservation reserving, Customers customers, Allotments allotments) {
+        this.unitOfWork = unitOfWork;
+        this.catalogue = catalogue;
+        this.reserving = reserving;
+        this.customers = customers;
         this.allotments = allotments;
-        this.mandates = mandates;
-        this.partners = partners;
-        this.user = user;
     }
 
     /** Sets how many codes the supplier may draw in total; fewer than it has drawn already are refused. */
@@ -72,8 +58,8 @@ public class Allotting {
         if (codes < 0 || codes > CODES_MAX) {
             return new NotGranted("part.allot-count", String.format("%,d", CODES_MAX));
         }
-        SignedIn who = user.required();
-        Outcome outcome = databases.of(who.organisation(), session -> {
+        SignedIn who = unitOfWork.user();
+        Outcome outcome = unitOfWork.inDatabaseOf(who.organisation(), session -> {
             reserving.alone(session);
             return grant(session, who, new Wish(party, product, codes));
         });
@@ -102,21 +88,19 @@ public class Allotting {
         }
         Allotment allotment = allotments
                 .find(session, wish.party(), wish.product())
-                .orElseGet(() -> new Allotment(OrganisationId.random(chance).value(), wish.party(), wish.product()));
+                .orElseGet(() -> new Allotment(unitOfWork.newId(), wish.party(), wish.product()));
         long drawn = allotments.drawn(session, allotment);
         if (wish.codes() < drawn) {
             return new NotGranted("part.allot-drawn", String.format("%,d", drawn));
         }
-        allotment.grant(wish.codes(), who.accountId(), clock.millis());
+        allotment.grant(wish.codes(), who.accountId(), unitOfWork.now());
         session.persist(allotment);
         return new Granted(wish.codes(), drawn);
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Row> all() {
-        return databases.of(
-                user.required().organisation(),
-                session -> allotments.all(session).stream()
+        return unitOfWork.inOwnDatabase(session -> allotments.all(session).stream()
                         .map(allotment -> row(session, allotment))
                         .toList());
     }

@@ -1,12 +1,10 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -16,13 +14,11 @@ import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /**
  * Lets a supplier delegate an authorisation to a sub-supplier, if the manufacturer allowed it to authorise others. The sub-supplier must be a
@@ -43,44 +39,34 @@ public class Delegating {
     /** The delegated scope; regions and products must be within those of the authorisation. */
     public record Scope(Set<Act> acts, Set<String> products, Set<String> regions, long from, long until) {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final Outbox outbox;
     private final Organisations organisations;
     private final Partners partners;
     private final ReadModel model;
-    private final CurrentUser user;
 
     @Inject
-    private Outbox outbox;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Delegating(Databases databases, Organisations organisations, Partners partners, ReadModel model, CurrentUser user) {
-        this.databases = databases;
+    Delegating(UnitOfWork unitOfWork, Outbox outbox, Organisations organisations, Partners partners, ReadModel model) {
+        this.unitOfWork = unitOfWork;
+        this.outbox = outbox;
         this.organisations = organisations;
         this.partners = partners;
         this.model = model;
-        this.user = user;
     }
 
     /** The authorisations that the signed-in supplier was given or gave. */
     public List<CertifiedAuthorisation> all() {
-        Set<String> own = organisations.parties(user.required().organisation()).stream()
+        Set<String> own = organisations.parties(unitOfWork.user().organisation()).stream()
                 .map(Party::id)
                 .collect(java.util.stream.Collectors.toSet());
-        return databases.of(user.required().organisation(), model::authorisations).stream()
+        return unitOfWork.inOwnDatabase(model::authorisations).stream()
                 .filter(auth -> own.contains(auth.toParty()) || own.contains(auth.byParty()))
                 .toList();
     }
 
     /** Delegates a part of an authorisation that the signed-in supplier was given. */
     public Outcome delegate(String parent, String toParty, Scope scope) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         Optional<CertifiedAuthorisation> above =
                 all().stream().filter(auth -> auth.id().equals(parent)).findFirst();
         Optional<Party> own = above.flatMap(auth -> organisations.parties(who.organisation()).stream()
@@ -94,7 +80,7 @@ public class Delegating {
         if (!seen) {
             return new NotDelegated("part.unknown");
         }
-        if (!above.get().allows(Act.AUTHORISE.name().toLowerCase(Locale.ROOT), clock.millis())) {
+        if (!above.get().allows(Act.AUTHORISE.name().toLowerCase(Locale.ROOT), unitOfWork.now())) {
             return new NotDelegated("part.may-not-delegate");
         }
         boolean within = scope.products().stream().allMatch(above.get()::covers)
@@ -109,7 +95,7 @@ public class Delegating {
             return new NotDelegated("part.beyond");
         }
         Authorise statement = new Authorise(
-                OrganisationId.random(chance).value(),
+                unitOfWork.newId(),
                 toParty,
                 scope.products().stream().sorted().toList(),
                 scope.regions().stream().sorted().toList(),
@@ -117,7 +103,7 @@ public class Delegating {
                 scope.from(),
                 scope.until(),
                 Optional.of(parent));
-        long row = databases.of(
+        long row = unitOfWork.inDatabaseOf(
                 who.organisation(),
                 session ->
                         outbox.add(session, who.organisation(), own.get().id(), "authorise", who, List.of(statement)));

@@ -1,13 +1,12 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.media.Content;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -36,28 +35,19 @@ public class PartFiles {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final TakingFiles taking;
     private final Organisations organisations;
     private final Allotments allotments;
     private final ProductFiles files;
-    private final CurrentUser user;
 
     @Inject
-    private TakingFiles taking;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    PartFiles(
-            Databases databases,
-            Organisations organisations,
-            Allotments allotments,
-            ProductFiles files,
-            CurrentUser user) {
-        this.databases = databases;
+    PartFiles(UnitOfWork unitOfWork, TakingFiles taking, Organisations organisations, Allotments allotments, ProductFiles files) {
+        this.unitOfWork = unitOfWork;
+        this.taking = taking;
         this.organisations = organisations;
         this.allotments = allotments;
         this.files = files;
-        this.user = user;
     }
 
     /** Stores an uploaded document; it belongs to a part once a specification or a record refers to it. */
@@ -72,7 +62,7 @@ public class PartFiles {
     /** A file of the signed-in organisation's parts. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     public Optional<Shown> find(String hash) {
-        OrganisationId own = user.required().organisation();
+        OrganisationId own = unitOfWork.user().organisation();
         return files.find(own, hash).filter(MediaFile::isOfParts).map(file -> shown(own, file));
     }
 
@@ -84,7 +74,7 @@ public class PartFiles {
      */
     @Allowed(Role.SUPPLIER)
     public Optional<Shown> findDrawing(String party, String product, String hash) {
-        return organisations.parties(user.required().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation()).stream()
                 .filter(own -> own.id().equals(party) && !own.tenant().equals(own.organisation()))
                 .findFirst()
                 .filter(own -> isAllotted(own, product, hash))
@@ -94,7 +84,7 @@ public class PartFiles {
     }
 
     private boolean isAllotted(Party own, String product, String hash) {
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 own.tenant(),
                 session -> allotments.of(session, own.id()).stream()
                                 .anyMatch(one -> one.productId().equals(product))

@@ -1,12 +1,11 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -61,31 +60,22 @@ public class Supplying {
             boolean givenUp,
             int fetched) {}
 
-    private final Databases databases;
+    @Inject
+    private Mandates mandates;
+
+    private final UnitOfWork unitOfWork;
+    private final Catalogue catalogue;
+    private final ReadModel model;
     private final Organisations organisations;
     private final Allotments allotments;
-    private final Mandates mandates;
-    private final CurrentUser user;
 
     @Inject
-    private Catalogue catalogue;
-
-    @Inject
-    private ReadModel model;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Supplying(
-            Databases databases,
-            Organisations organisations,
-            Allotments allotments,
-            Mandates mandates,
-            CurrentUser user) {
-        this.databases = databases;
+    Supplying(UnitOfWork unitOfWork, Catalogue catalogue, ReadModel model, Organisations organisations, Allotments allotments) {
+        this.unitOfWork = unitOfWork;
+        this.catalogue = catalogue;
+        this.model = model;
         this.organisations = organisations;
         this.allotments = allotments;
-        this.mandates = mandates;
-        this.user = user;
     }
 
     /** Every part number for which the signed-in supplier has an allotment. */
@@ -97,7 +87,7 @@ public class Supplying {
         String manufacturer =
                 organisations.find(party.tenant()).map(Organisation::name).orElse("");
         String addressee = organisations.brandParty(party.tenant());
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 party.tenant(),
                 session -> allotments.of(session, party.id()).stream()
                         .flatMap(allotment -> part(session, allotment.productId())
@@ -116,8 +106,8 @@ public class Supplying {
     /** The batches that the signed-in supplier drew, newest first. */
     public List<Drawn> drawn() {
         return customers().stream()
-                .flatMap(party -> databases
-                        .of(
+                .flatMap(party -> unitOfWork
+                        .inDatabaseOf(
                                 party.tenant(),
                                 session -> allotments.of(session, party.id()).stream()
                                         .flatMap(allotment -> allotments.draws(session, allotment).stream()
@@ -145,7 +135,7 @@ public class Supplying {
 
     /** The parties as which the signed-in organisation works for manufacturers. */
     private List<Party> customers() {
-        return organisations.parties(user.required().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation()).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .toList();
     }

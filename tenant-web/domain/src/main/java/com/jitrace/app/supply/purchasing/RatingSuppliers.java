@@ -1,9 +1,8 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -19,7 +18,6 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -66,35 +64,28 @@ public class RatingSuppliers {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final Customers customers;
     private final Organisations organisations;
     private final ReadModel model;
     private final OrderingParts orders;
-    private final CurrentUser user;
 
     @Inject
-    private Customers customers;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    RatingSuppliers(
-            Databases databases, Organisations organisations, ReadModel model, OrderingParts orders, CurrentUser user) {
-        this.databases = databases;
+    RatingSuppliers(UnitOfWork unitOfWork, Customers customers, Organisations organisations, ReadModel model, OrderingParts orders) {
+        this.unitOfWork = unitOfWork;
+        this.customers = customers;
         this.organisations = organisations;
         this.model = model;
         this.orders = orders;
-        this.user = user;
     }
 
     /** By the names of part and supplier. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<SupplyFigures> all() {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         String brand = organisations.findParty(self, self).map(Party::id).orElse("");
         List<PartOrder> placed = orders.placed();
-        return databases.of(self, session -> {
+        return unitOfWork.inDatabaseOf(self, session -> {
             BlockedParts marks = new BlockedParts(session, model);
             return supplies(session, Sql.of("TRUE")).stream()
                     .map(supply -> {
@@ -117,9 +108,7 @@ public class RatingSuppliers {
     /** The pieces behind the number of refused ones, newest first; none for a key that this organisation does not have. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<RefusedPiece> refused(String key) {
-        return databases.of(
-                user.required().organisation(),
-                session -> Sql.of(
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
                                 "SELECT p.ref, p.item_index, p.refused_for, p.findings FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
                                         + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
                                 Sql.ascii(key),
@@ -148,7 +137,7 @@ public class RatingSuppliers {
     /** The same for the part numbers with a hold or recall of the last seven days. */
     @Allowed(Role.SUPPLIER)
     public List<Stopped> newlyStopped() {
-        long since = clock.millis() - NEW_FOR.toMillis();
+        long since = unitOfWork.now() - NEW_FOR.toMillis();
         return stopped(Sql.of(
                 "EXISTS (SELECT 1 FROM part_draw d, (SELECT target FROM part_hold WHERE placed_at > ? UNION SELECT target FROM rm_recall WHERE block_time > ?) n"
                         + " WHERE d.allotment_id = a.id AND n.target IN (d.ref, a.product_id))",

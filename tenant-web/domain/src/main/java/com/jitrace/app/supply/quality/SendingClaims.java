@@ -1,10 +1,8 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -41,21 +38,16 @@ public class SendingClaims {
     /** Where a notice stands with one supplier. */
     public record Standing(String supplier, Claim.State state) {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final ReadModel model;
     private final Customers customers;
-    private final CurrentUser user;
     private final Clock clock;
 
     @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    SendingClaims(Databases databases, ReadModel model, Customers customers, CurrentUser user, Clock clock) {
-        this.databases = databases;
+    SendingClaims(UnitOfWork unitOfWork, ReadModel model, Customers customers, Clock clock) {
+        this.unitOfWork = unitOfWork;
         this.model = model;
         this.customers = customers;
-        this.user = user;
         this.clock = clock;
     }
 
@@ -65,9 +57,7 @@ public class SendingClaims {
             return Outcome.DAYS;
         }
         LocalDate due = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(answerDays);
-        Optional<Map<String, String>> sent = databases.of(
-                user.required().organisation(),
-                session -> new Register(session)
+        Optional<Map<String, String>> sent = unitOfWork.inOwnDatabase(session -> new Register(session)
                         .handled(notice)
                         .filter(found -> found.isOpen() && found.fromParty().isEmpty())
                         .map(found -> keep(session, found, due)));
@@ -94,7 +84,7 @@ public class SendingClaims {
                             .toList())
                     .items();
             if (!share.isEmpty()) {
-                String id = OrganisationId.random(chance).value();
+                String id = unitOfWork.newId();
                 Sql.of(
                                 "INSERT INTO quality_claim (id, notice_id, party_id, items, state, due_day, sent_by, sent_at, changed_at) VALUES (?)",
                                 List.of(
@@ -104,7 +94,7 @@ public class SendingClaims {
                                         share.stream().map(Origin.Stretch::name).collect(Collectors.joining(", ")),
                                         Claim.State.SENT.name(),
                                         due.toEpochDay(),
-                                        user.required().accountId(),
+                                        unitOfWork.user().accountId(),
                                         clock.millis(),
                                         clock.millis()))
                         .execute(session);
@@ -117,18 +107,13 @@ public class SendingClaims {
     /** Where a notice stands with each supplier. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Claim> of(String notice) {
-        return databases.of(
-                user.required().organisation(),
-                session -> Claim.list(session, Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice))));
+        return unitOfWork.inOwnDatabase(session -> Claim.list(session, Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice))));
     }
 
     /** What each supplier did last, by the ids of the notices that were sent. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Map<String, List<Standing>> standings() {
-        return databases
-                .of(
-                        user.required().organisation(),
-                        session -> Sql.of(
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
                                         "SELECT c.notice_id, s.name, c.state FROM quality_claim c JOIN partner s ON s.party_id = c.party_id ORDER BY s.name")
                                 .list(
                                         session,

@@ -1,10 +1,9 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -41,25 +40,22 @@ public class ClearingGates {
     /** @param code key of the text that says why */
     public record NotCleared(String code) implements Outcome {}
 
-    private final Databases databases;
+    @Inject
+    private DecisionLog register;
+
+    private final UnitOfWork unitOfWork;
+    private final ReadModel model;
+    private final UnitLabels labels;
     private final FactFinding finding;
     private final UnitFinding units;
-    private final DecisionLog register;
-    private final CurrentUser user;
 
     @Inject
-    private ReadModel model;
-
-    @Inject
-    private UnitLabels labels;
-
-    @Inject
-    ClearingGates(Databases databases, FactFinding finding, UnitFinding units, DecisionLog register, CurrentUser user) {
-        this.databases = databases;
+    ClearingGates(UnitOfWork unitOfWork, ReadModel model, UnitLabels labels, FactFinding finding, UnitFinding units) {
+        this.unitOfWork = unitOfWork;
+        this.model = model;
+        this.labels = labels;
         this.finding = finding;
         this.units = units;
-        this.register = register;
-        this.user = user;
     }
 
     /**
@@ -72,9 +68,9 @@ public class ClearingGates {
         if (words.isBlank() || words.length() > DecisionRecord.WORDS_CHARACTERS_MAX) {
             return new NotCleared("receiving.words");
         }
-        OwnParties self = finding.self(user.required().organisation());
+        OwnParties self = finding.self(unitOfWork.user().organisation());
         Matcher name = PART.matcher(goods);
-        return databases.of(self.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(self.organisation(), session -> {
             DecisionLog.lock(session);
             if (name.matches()) {
                 return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
@@ -132,7 +128,7 @@ public class ClearingGates {
                 session,
                 gate(session, parts),
                 self.brandParty(),
-                user.required(),
+                unitOfWork.user(),
                 new DecisionLog.Entry(
                         register.later(name(session, arrival), ""),
                         Optional.of(arrival),
@@ -145,8 +141,8 @@ public class ClearingGates {
 
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
-        OwnParties self = finding.self(user.required().organisation());
-        return databases.of(self.organisation(), session -> {
+        OwnParties self = finding.self(unitOfWork.user().organisation());
+        return unitOfWork.inDatabaseOf(self.organisation(), session -> {
             DecisionLog.lock(session);
             return units.now(session, self, unit)
                     .filter(found -> found.where() == ScanFacts.Whereabouts.ARRIVING && lies(found))
@@ -186,7 +182,7 @@ public class ClearingGates {
                 session,
                 gate,
                 self.brandParty(),
-                user.required(),
+                unitOfWork.user(),
                 new DecisionLog.Entry(
                         register.later(name(session, arrival), ""),
                         Optional.of(arrival),

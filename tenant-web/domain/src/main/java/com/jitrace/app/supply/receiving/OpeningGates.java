@@ -1,14 +1,12 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.gate.GatePart;
 import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.GateRequest;
@@ -16,10 +14,8 @@ import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Opens and closes receiving gates. While a gate is open for a part number, parts of that number can be received only at gates. */
@@ -45,27 +41,20 @@ public class OpeningGates {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final SecurityLog log;
     private final ReadModel model;
-    private final CurrentUser user;
-    private final Clock clock;
-    private final RandomGenerator chance;
 
     @Inject
-    private SecurityLog log;
-
-    @Inject
-    OpeningGates(Databases databases, ReadModel model, CurrentUser user, Clock clock, RandomGenerator chance) {
-        this.databases = databases;
+    OpeningGates(UnitOfWork unitOfWork, SecurityLog log, ReadModel model) {
+        this.unitOfWork = unitOfWork;
+        this.log = log;
         this.model = model;
-        this.user = user;
-        this.clock = clock;
-        this.chance = chance;
     }
 
     @Allowed(Role.BRAND_ADMIN)
     public Opening open(GateRequest wish) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         if (wish.name().isEmpty()
                 || wish.name().length() > GateRequest.TEXT_CHARACTERS_MAX
                 || wish.site().length() > GateRequest.TEXT_CHARACTERS_MAX) {
@@ -77,7 +66,7 @@ public class OpeningGates {
         if (wish.products().isEmpty() || wish.products().size() > GateRequest.PRODUCTS_MAX) {
             return new NotOpened("receiving.gate-parts");
         }
-        Opening opening = databases.of(who.organisation(), session -> open(session, who, wish));
+        Opening opening = unitOfWork.inDatabaseOf(who.organisation(), session -> open(session, who, wish));
         if (opening instanceof Opened) {
             log.record(who, SecurityEvent.Kind.GATE_OPENED, wish.name());
         }
@@ -90,7 +79,7 @@ public class OpeningGates {
             return new NotOpened("receiving.gate-part-unknown");
         }
         ReceivingGate gate =
-                new ReceivingGate(OrganisationId.random(chance).value(), wish, who.accountId(), clock.millis());
+                new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
         session.persist(gate);
         session.flush();
         wish.products().forEach(product -> session.persist(new GatePart(gate.id(), product)));
@@ -100,11 +89,11 @@ public class OpeningGates {
     /** Closes a gate. Its part numbers can then be received without a gate, unless another gate expects them. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean close(String gate) {
-        SignedIn who = user.required();
-        Optional<String> closed = databases.of(
+        SignedIn who = unitOfWork.user();
+        Optional<String> closed = unitOfWork.inDatabaseOf(
                 who.organisation(),
                 session -> DecisionLog.hold(session, gate).map(found -> {
-                    found.close(clock.millis());
+                    found.close(unitOfWork.now());
                     return found.name();
                 }));
         closed.ifPresent(name -> log.record(who, SecurityEvent.Kind.GATE_CLOSED, name));
@@ -114,9 +103,7 @@ public class OpeningGates {
     /** The open gates, by name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<View> all() {
-        return databases.of(
-                user.required().organisation(),
-                session -> session
+        return unitOfWork.inOwnDatabase(session -> session
                         .createQuery(
                                 "from ReceivingGate g where g.closedAt = 0 order by g.name, g.id", ReceivingGate.class)
                         .setMaxResults(ROWS_MAX)

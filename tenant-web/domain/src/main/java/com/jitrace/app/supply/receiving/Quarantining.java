@@ -1,10 +1,9 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -34,23 +33,19 @@ public class Quarantining {
      */
     public record NotDone(String code) implements Aside {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
+    private final UnitFinding units;
     private final FactFinding finding;
     private final DecisionLog register;
     private final HoldingParts holding;
-    private final CurrentUser user;
 
     @Inject
-    private UnitFinding units;
-
-    @Inject
-    Quarantining(
-            Databases databases, FactFinding finding, DecisionLog register, HoldingParts holding, CurrentUser user) {
-        this.databases = databases;
+    Quarantining(UnitOfWork unitOfWork, UnitFinding units, FactFinding finding, DecisionLog register, HoldingParts holding) {
+        this.unitOfWork = unitOfWork;
+        this.units = units;
         this.finding = finding;
         this.register = register;
         this.holding = holding;
-        this.user = user;
     }
 
     /**
@@ -63,9 +58,9 @@ public class Quarantining {
         if (words.isBlank() || words.length() > DecisionRecord.WORDS_CHARACTERS_MAX) {
             return new NotDone("receiving.words");
         }
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         OwnParties self = finding.self(who.organisation());
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             DecisionLog.lock(session);
             Optional<GateScan> found = Optional.ofNullable(session.find(GateScan.class, scan));
             Optional<ReceivingGate> gate = found.flatMap(one -> DecisionLog.hold(session, one.gateId()));
@@ -79,7 +74,7 @@ public class Quarantining {
     }
 
     private Aside putAside(Session session, OwnParties self, ReceivingGate gate, GateScan scan, String words) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         List<PartHold.Target> targets = targets(session, scan);
         if (targets.isEmpty()) {
             return new NotDone("receiving.unpacked");

@@ -1,13 +1,11 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateArrival;
@@ -23,12 +21,10 @@ import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -65,29 +61,19 @@ public class ScanningParts {
     /** The organisation has no such gate, or it is closed. */
     public record NoGate() implements Answer {}
 
-    private final Databases databases;
-    private final CodeLookup decoding;
+    private final UnitOfWork unitOfWork;
+    private final UnitFinding units;
+    private final CodeLookup codeLookup;
     private final FactFinding finding;
     private final DecisionLog register;
-    private final CurrentUser user;
 
     @Inject
-    private UnitFinding units;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    ScanningParts(
-            Databases databases, CodeLookup decoding, FactFinding finding, DecisionLog register, CurrentUser user) {
-        this.databases = databases;
-        this.decoding = decoding;
+    ScanningParts(UnitOfWork unitOfWork, UnitFinding units, CodeLookup codeLookup, FactFinding finding, DecisionLog register) {
+        this.unitOfWork = unitOfWork;
+        this.units = units;
+        this.codeLookup = codeLookup;
         this.finding = finding;
         this.register = register;
-        this.user = user;
     }
 
     /** Decides about scans one after the other; each decision is durable before the next scan. The answers have the same order. */
@@ -96,15 +82,15 @@ public class ScanningParts {
         if (scans.size() > ScanRequest.SCANS_MAX) {
             throw new IllegalArgumentException(scans.size() + " scans at once");
         }
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         OwnParties self = finding.self(who.organisation());
         List<Answer> answers = new ArrayList<>();
         for (ScanRequest scan : scans) {
             Asked asked = new Asked(who, self, scan, clientId(scan));
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
-            Seen seen = databases.of(who.organisation(), session -> look(session, gate, asked));
-            answers.add(databases.of(
+            Seen seen = unitOfWork.inDatabaseOf(who.organisation(), session -> look(session, gate, asked));
+            answers.add(unitOfWork.inDatabaseOf(
                     who.organisation(),
                     session -> DecisionLog.hold(session, gate)
                             .map(held -> one(session, held, asked, seen))
@@ -133,14 +119,14 @@ public class ScanningParts {
             String product) {}
 
     private String clientId(ScanRequest scan) {
-        return scan.clientId().orElseGet(() -> OrganisationId.random(chance).value());
+        return scan.clientId().orElseGet(() -> unitOfWork.newId());
     }
 
     private Seen look(Session session, String gate, Asked asked) {
         long height = finding.height(session);
         ScannedText reading = ScannedText.of(asked.scan().seen());
         Optional<PartItem> item = reading.found()
-                .flatMap(code -> decoding.locate(session, asked.who().organisation(), code))
+                .flatMap(code -> codeLookup.locate(session, asked.who().organisation(), code))
                 .map(ScanningParts::item);
         // some codes look like an SSCC, so a known item comes first
         Optional<KnownUnit> unit =
@@ -216,7 +202,7 @@ public class ScanningParts {
                     .naming(seen.product());
         }
         if (part.unit().isEmpty()) {
-            memory.awaitMeasurement(gate, part, clock.millis());
+            memory.awaitMeasurement(gate, part, unitOfWork.now());
         }
         return new MeasurementsAsked(asked.clientId(), part.item(), question.get(), seen.product());
     }
@@ -233,7 +219,7 @@ public class ScanningParts {
     }
 
     private DecisionRecord.Scan kept(Asked asked) {
-        long now = clock.millis();
+        long now = unitOfWork.now();
         return new DecisionRecord.Scan(
                 asked.clientId(),
                 legible(asked.scan().seen()),

@@ -1,17 +1,15 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
@@ -25,7 +23,6 @@ import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.signing.SecretKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -34,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -68,41 +64,32 @@ public class TakingSnapshots {
      */
     public record Snapshot(String content, String key, String signature) {}
 
-    private final Databases databases;
-    private final CodeLookup decoding;
+    @Inject
+    private ReadModel model;
+
+    @Inject
+    private Keyring keyring;
+
+    private final UnitOfWork unitOfWork;
+    private final Catalogue catalogue;
+    private final UnitLabels labels;
+    private final CodeLookup codeLookup;
     private final FactFinding finding;
-    private final ReadModel model;
-    private final Keyring keyring;
 
     @Inject
-    private CurrentUser user;
-
-    @Inject
-    private Catalogue catalogue;
-
-    @Inject
-    private UnitLabels labels;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    TakingSnapshots(Databases databases, CodeLookup decoding, FactFinding finding, ReadModel model, Keyring keyring) {
-        this.databases = databases;
-        this.decoding = decoding;
+    TakingSnapshots(UnitOfWork unitOfWork, Catalogue catalogue, UnitLabels labels, CodeLookup codeLookup, FactFinding finding) {
+        this.unitOfWork = unitOfWork;
+        this.catalogue = catalogue;
+        this.labels = labels;
+        this.codeLookup = codeLookup;
         this.finding = finding;
-        this.model = model;
-        this.keyring = keyring;
     }
 
     /** A snapshot of the present state; empty when the organisation has no such open gate. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Optional<Snapshot> take(String gate, Form form) {
-        OwnParties self = finding.self(user.required().organisation());
-        return databases.of(
+        OwnParties self = finding.self(unitOfWork.user().organisation());
+        return unitOfWork.inDatabaseOf(
                 self.organisation(),
                 session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
                         .filter(found -> !found.isClosed())
@@ -112,10 +99,10 @@ public class TakingSnapshots {
     /** The key that signs this organisation's snapshots, 64 hex digits; "" when it is no brand. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public String key() {
-        OwnParties self = finding.self(user.required().organisation());
+        OwnParties self = finding.self(unitOfWork.user().organisation());
         return self.brandParty().isEmpty()
                 ? ""
-                : databases.of(
+                : unitOfWork.inDatabaseOf(
                         self.organisation(),
                         session -> HexFormat.of().formatHex(key(session, self).publicKey()));
     }
@@ -135,9 +122,9 @@ public class TakingSnapshots {
 
     private CanonicalJson content(Session session, OwnParties self, ReceivingGate gate, Form form) {
         session.setDefaultReadOnly(true);
-        long now = clock.millis();
+        long now = unitOfWork.now();
         long height = finding.height(session);
-        String salt = OrganisationId.random(chance).value();
+        String salt = unitOfWork.newId();
         Expectation expected = new GateParts(session).expectation(gate.id());
         Incoming incoming =
                 incoming(session, self, expected, form == Form.COMPACT ? COMPACT_ARRIVALS_MAX : ARRIVALS_MAX);
@@ -150,7 +137,7 @@ public class TakingSnapshots {
             String name = catalogue.find(session, product).map(Product::name).orElse("");
             // a device of the listed form has no list of what to measure afterwards
             boolean measured = form == Form.LISTED && sample.isMeasured(product);
-            List<Code> codes = decoding.codes(
+            List<Code> codes = codeLookup.codes(
                     session,
                     self.organisation(),
                     ref,
