@@ -25,7 +25,6 @@
     <dispatcher>REQUEST</dispatcher><dispatcher>ERROR</dispatcher>
   </filter-mapping>
   <filter-mapping><filter-name>idempotency</filter-name><url-pattern>/api/*</url-pattern></filter-mapping>
-  <filter-mapping><filter-name>idempotency</filter-name><url-pattern>/epcis/*</url-pattern></filter-mapping>
 
   <servlet>
     <servlet-name>faces</servlet-name>

@@ -204,11 +204,6 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
                 .findFirst();
     }
 
-    /** Whether it names one item or a lot, not only a product. */
-    public boolean isGranular() {
-        return path.size() > 1;
-    }
-
     /** The path, then the same without its last qualifier, and so on down to the primary key alone. */
     public List<String> levels() {
         List<String> levels = new ArrayList<>();

@@ -47,9 +47,6 @@ final class BodyRule implements Rule {
         if (contentType.startsWith("multipart/") && (path.startsWith("/console/") || path.startsWith("/report/"))) {
             return UPLOAD_BYTES_MAX;
         }
-        if (path.startsWith("/epcis/")) {
-            return CAPTURE_BYTES_MAX;
-        }
         if (path.equals("/api/v1/partrecords/imports")) {
             return CAPTURE_BYTES_MAX;
         }

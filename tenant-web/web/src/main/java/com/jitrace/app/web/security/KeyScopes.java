@@ -52,7 +52,7 @@ final class KeyScopes {
             return Optional.empty();
         }
         if (!asked.forProgram()) {
-            return refused("An API key is for programs: use it under /api/ and /epcis/.");
+            return refused("An API key is for programs: use it under /api/.");
         }
         Scope needed = needed(asked);
         return scopes.contains(Scope.ALL) || scopes.contains(needed)
@@ -64,9 +64,6 @@ final class KeyScopes {
         String[] parts = asked.path().split("/");
         if (asked.reads()) {
             return asked.path().startsWith(CODE_LISTS) ? Scope.CODES : Scope.READ;
-        }
-        if (parts.length > 2 && parts[1].equals("epcis")) {
-            return CHANGES.getOrDefault(parts[2], Scope.ALL);
         }
         return parts.length > AREA ? CHANGES.getOrDefault(parts[AREA], Scope.ALL) : Scope.ALL;
     }

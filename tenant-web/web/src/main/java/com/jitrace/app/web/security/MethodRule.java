@@ -21,7 +21,7 @@ final class MethodRule implements Rule {
     }
 
     private static Set<String> allowed(String path) {
-        if (path.startsWith("/api/") || path.startsWith("/epcis/")) {
+        if (path.startsWith("/api/")) {
             return PROGRAM;
         }
         if (path.startsWith("/01/") || path.startsWith("/.well-known/")) {

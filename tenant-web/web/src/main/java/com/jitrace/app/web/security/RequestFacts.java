@@ -66,10 +66,8 @@ record RequestFacts(
 
     static boolean isForProgram(String path) {
         return path.startsWith("/api/")
-                || path.startsWith("/epcis/")
                 || path.startsWith("/chain/")
                 || path.equals("/api")
-                || path.equals("/epcis")
                 || path.equals("/chain")
                 || path.equals("/demo");
     }

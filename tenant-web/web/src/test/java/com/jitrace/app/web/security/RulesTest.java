@@ -114,7 +114,6 @@ class RulesTest {
     @CsvSource({
         "/api/v1/sales,application/json,1048576,",
         "/api/v1/sales,application/json,1048577,413",
-        "/epcis/capture,application/json,4194305,413",
         "/console/products.xhtml,multipart/form-data;boundary=x,10485760,",
         "/console/products.xhtml,multipart/form-data;boundary=x,52428800,413",
         "/console/products.xhtml,application/x-www-form-urlencoded,1048577,413",
