@@ -1,13 +1,8 @@
-package com.jitrace.app.web.console.supplier;
+package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.supply.purchasing.OrderingParts;
-import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.supply.purchasing.RatingSuppliers;
-import com.jitrace.app.supply.purchasing.TakingPartsBack;
-import com.jitrace.app.supply.quality.AnsweringClaims;
-import com.jitrace.app.supply.quality.Claim;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.Severity;
@@ -20,36 +15,22 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists on the home page what waits between a manufacturer and its suppliers. */
+/** Lists on a manufacturer's home page the parts at its gates, open quality notices and late orders. */
 @Dependent
-class SupplyWaiting implements WorkWaiting {
-    private static final String DELIVERIES = "/console/deliveries.xhtml";
+class ManufacturerWaiting implements WorkWaiting {
     private static final String NOTICES = "/console/quality.xhtml";
 
     private final ListingAside aside;
     private final OrderingParts orders;
     private final ReadingNotices notices;
-    private final AnsweringClaims claims;
-    private final ReturnsForm returns;
+    private final Shell shell;
 
     @Inject
-    private Shell shell;
-
-    @Inject
-    private RatingSuppliers rating;
-
-    @Inject
-    SupplyWaiting(
-            ListingAside aside,
-            OrderingParts orders,
-            ReadingNotices notices,
-            AnsweringClaims claims,
-            ReturnsForm returns) {
+    ManufacturerWaiting(ListingAside aside, OrderingParts orders, ReadingNotices notices, Shell shell) {
         this.aside = aside;
         this.orders = orders;
         this.notices = notices;
-        this.claims = claims;
-        this.returns = returns;
+        this.shell = shell;
     }
 
     @Override
@@ -69,28 +50,6 @@ class SupplyWaiting implements WorkWaiting {
                     NOTICES,
                     open.stream().anyMatch(one -> one.finding().severity() == Severity.CRITICAL));
             add(all, "late", orders.late(), "/console/suppliers.xhtml", false);
-        }
-        if (who.has(Role.SUPPLIER)) {
-            add(all, "claims", claims.all().stream().filter(Claim::awaitsAnswer).count(), NOTICES, true);
-            add(
-                    all,
-                    "orders",
-                    orders.received().stream().filter(PartOrder::isOpen).count(),
-                    DELIVERIES,
-                    false);
-            add(
-                    all,
-                    "returns",
-                    returns.coming().stream()
-                            .mapToLong(TakingPartsBack.Parcel::pieces)
-                            .sum(),
-                    DELIVERIES,
-                    false);
-            rating.newlyStopped()
-                    .forEach(one -> all.add(new Todo(
-                            shell.say(
-                                    "purchasing.home.stopped", one.customer(), one.part(), one.held(), one.recalled()),
-                            DELIVERIES)));
         }
         return all;
     }

@@ -1,0 +1,74 @@
+package com.jitrace.app.web.console.supplier;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.supply.purchasing.OrderingParts;
+import com.jitrace.app.supply.purchasing.PartOrder;
+import com.jitrace.app.supply.purchasing.RatingSuppliers;
+import com.jitrace.app.supply.purchasing.TakingPartsBack;
+import com.jitrace.app.supply.quality.AnsweringClaims;
+import com.jitrace.app.supply.quality.Claim;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.WorkWaiting;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists on a supplier's home page the claims, orders and returns of its manufacturers. */
+@Dependent
+class SupplierWaiting implements WorkWaiting {
+    private static final String DELIVERIES = "/console/deliveries.xhtml";
+    private static final String NOTICES = "/console/quality.xhtml";
+
+    private final OrderingParts orders;
+    private final AnsweringClaims claims;
+    private final ReturnsForm returns;
+    private final RatingSuppliers rating;
+    private final Shell shell;
+
+    @Inject
+    SupplierWaiting(
+            OrderingParts orders, AnsweringClaims claims, ReturnsForm returns, RatingSuppliers rating, Shell shell) {
+        this.orders = orders;
+        this.claims = claims;
+        this.returns = returns;
+        this.rating = rating;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        List<Todo> all = new ArrayList<>();
+        if (who.has(Role.SUPPLIER)) {
+            add(all, "claims", claims.all().stream().filter(Claim::awaitsAnswer).count(), NOTICES, true);
+            add(
+                    all,
+                    "orders",
+                    orders.received().stream().filter(PartOrder::isOpen).count(),
+                    DELIVERIES,
+                    false);
+            add(
+                    all,
+                    "returns",
+                    returns.coming().stream()
+                            .mapToLong(TakingPartsBack.Parcel::pieces)
+                            .sum(),
+                    DELIVERIES,
+                    false);
+            rating.newlyStopped()
+                    .forEach(one -> all.add(new Todo(
+                            shell.say(
+                                    "purchasing.home.stopped", one.customer(), one.part(), one.held(), one.recalled()),
+                            DELIVERIES)));
+        }
+        return all;
+    }
+
+    private void add(List<Todo> all, String what, long count, String link, boolean urgent) {
+        if (count > 0) {
+            all.add(new Todo(shell.say("purchasing.home." + what, count), link, urgent));
+        }
+    }
+}
