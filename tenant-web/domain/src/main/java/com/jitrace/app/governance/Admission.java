@@ -1,6 +1,5 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -10,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Governed;

@@ -1,13 +1,12 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
-
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 
 /** Ends proposals that are declined or too old, and undoes what was prepared for them. */
 @ApplicationScoped

@@ -3,11 +3,10 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 
 /** Lets an operator invite the first administrator of an admitted brand again. */
 @ApplicationScoped

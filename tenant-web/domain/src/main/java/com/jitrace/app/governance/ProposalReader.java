@@ -8,10 +8,9 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
-
-import java.util.TreeMap;
 
 /** Reads a proposal with its signatures in the caller's transaction, beside the operators and the threshold of the chain. */
 @ApplicationScoped
@@ -51,14 +50,12 @@ class ProposalReader {
                 .list()
                 .stream()
                 .collect(Collectors.toMap(
-                        ProposalSignature::operator,
-                        ProposalSignature::signatures,
-                        (a, b) -> a,
-                        TreeMap::new));
+                        ProposalSignature::operator, ProposalSignature::signatures, (a, b) -> a, TreeMap::new));
     }
 
     String toSign(Proposal proposal) {
-        return CanonicalJson.parse(StatementText.write(List.copyOf(proposal.statements())).getBytes(StandardCharsets.UTF_8))
+        return CanonicalJson.parse(
+                        StatementText.write(List.copyOf(proposal.statements())).getBytes(StandardCharsets.UTF_8))
                 .with("chain", chain.genesis().chainId())
                 .toString();
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Governed;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -62,7 +62,12 @@ public class Proposals {
     private final ClosingProposals closing;
 
     @Inject
-    Proposals(UnitOfWork unitOfWork, ProposalReader reader, SigningProposals signing, SendingProposals sending, ClosingProposals closing) {
+    Proposals(
+            UnitOfWork unitOfWork,
+            ProposalReader reader,
+            SigningProposals signing,
+            SendingProposals sending,
+            ClosingProposals closing) {
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.signing = signing;
@@ -92,8 +97,8 @@ public class Proposals {
     }
 
     public Optional<View> find(String id) {
-        return unitOfWork.inControlDatabase(
-                session -> Optional.ofNullable(session.find(Proposal.class, id)).map(found -> reader.view(session, found)));
+        return unitOfWork.inControlDatabase(session ->
+                Optional.ofNullable(session.find(Proposal.class, id)).map(found -> reader.view(session, found)));
     }
 
     /** The operator whose key this server keeps for the signed-in account. */
@@ -112,7 +117,9 @@ public class Proposals {
      * @param pasted one signature in each line, in the order of the statements
      */
     public Outcome approveOffline(String id, String operator, String pasted) {
-        return signing.addOfflineSignatures(id, operator, pasted).<Outcome>map(NotTaken::new).orElseGet(() -> sendIfReady(id));
+        return signing.addOfflineSignatures(id, operator, pasted)
+                .<Outcome>map(NotTaken::new)
+                .orElseGet(() -> sendIfReady(id));
     }
 
     private Stands sendIfReady(String id) {
@@ -121,7 +128,9 @@ public class Proposals {
     }
 
     public Outcome decline(String id) {
-        return closing.decline(id) ? new Stands(find(id).orElseThrow(), Optional.empty()) : new NotTaken("proposals.closed");
+        return closing.decline(id)
+                ? new Stands(find(id).orElseThrow(), Optional.empty())
+                : new NotTaken("proposals.closed");
     }
 
     /** Every proposal, newest first. It also sends proposals that a crashed server left ready, and marks old ones as expired. */
@@ -135,7 +144,8 @@ public class Proposals {
 
     /** The file for signing offline, {@code {"chain":…,"s":[…]}}, which {@code chain.jar approve} reads. */
     public Optional<String> toSign(String id) {
-        return unitOfWork.inControlDatabase(session -> Optional.ofNullable(session.find(Proposal.class, id)).map(reader::toSign));
+        return unitOfWork.inControlDatabase(
+                session -> Optional.ofNullable(session.find(Proposal.class, id)).map(reader::toSign));
     }
 
     /** Names of the chain's operators. */

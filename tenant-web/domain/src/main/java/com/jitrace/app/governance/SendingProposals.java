@@ -2,6 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -9,8 +10,6 @@ import jakarta.persistence.LockModeType;
 import java.util.Locale;
 import java.util.Optional;
 import org.hibernate.Session;
-
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 
 /** Sends a proposal with enough signatures to the chain, once. */
 @ApplicationScoped
@@ -22,7 +21,8 @@ class SendingProposals {
     private final ProposalReader reader;
 
     @Inject
-    SendingProposals(UnitOfWork unitOfWork, Outbox outbox, Keyring keyring, ProposalExecution execution, ProposalReader reader) {
+    SendingProposals(
+            UnitOfWork unitOfWork, Outbox outbox, Keyring keyring, ProposalExecution execution, ProposalReader reader) {
         this.unitOfWork = unitOfWork;
         this.outbox = outbox;
         this.keyring = keyring;

@@ -2,6 +2,7 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Approval;
 import com.jitrace.chain.entry.Governed;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -9,8 +10,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
-
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 
 /** Verifies and stores the signatures of operators. The methods that sign return the key of a text when they refuse. */
 @ApplicationScoped
@@ -42,12 +41,14 @@ class SigningProposals {
         if (statements.isEmpty()) {
             return Optional.of("proposals.unknown");
         }
-        List<String> signatures = keys.sign(login(), statements.get()).stream().map(Approval::sig).toList();
+        List<String> signatures =
+                keys.sign(login(), statements.get()).stream().map(Approval::sig).toList();
         return add(id, operator.get(), signatures, false);
     }
 
     Optional<String> addOfflineSignatures(String id, String operator, String pasted) {
-        return add(id, operator.strip(), pasted.strip().lines().map(String::strip).toList(), true);
+        return add(
+                id, operator.strip(), pasted.strip().lines().map(String::strip).toList(), true);
     }
 
     private Optional<String> add(String id, String operator, List<String> offered, boolean offline) {

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.RecoveryNotice;
@@ -37,7 +37,8 @@ public class DecidingRecoveries {
     private final OwnerRelay relay;
 
     @Inject
-    DecidingRecoveries(UnitOfWork unitOfWork, LeftBrands left, Sponsors sponsors, OwnableItems items, OwnerRelay relay) {
+    DecidingRecoveries(
+            UnitOfWork unitOfWork, LeftBrands left, Sponsors sponsors, OwnableItems items, OwnerRelay relay) {
         this.unitOfWork = unitOfWork;
         this.left = left;
         this.sponsors = sponsors;

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.account.Allowed;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableSlots;
@@ -64,7 +64,12 @@ public class DescribingProducts {
     private final Organisations organisations;
 
     @Inject
-    DescribingProducts(UnitOfWork unitOfWork, Versions versions, Pictures pictures, ProductFiles files, Organisations organisations) {
+    DescribingProducts(
+            UnitOfWork unitOfWork,
+            Versions versions,
+            Pictures pictures,
+            ProductFiles files,
+            Organisations organisations) {
         this.unitOfWork = unitOfWork;
         this.versions = versions;
         this.pictures = pictures;
@@ -80,7 +85,8 @@ public class DescribingProducts {
     /** The published data of the signed-in brand's product with this GTIN. */
     public Optional<ProductData> published(String gtin) {
         return Gtin.read(gtin)
-                .flatMap(read -> unitOfWork.inOwnDatabase(session -> Versions.product(session, read).map(Product::sheet)));
+                .flatMap(read -> unitOfWork.inOwnDatabase(
+                        session -> Versions.product(session, read).map(Product::sheet)));
     }
 
     /** Imports a catalogue whose encoding is known. */

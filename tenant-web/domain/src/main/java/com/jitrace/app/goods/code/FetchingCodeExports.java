@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -110,7 +110,8 @@ public class FetchingCodeExports {
             }
             link.used(unitOfWork.now());
             Job written = session.find(Job.class, link.jobId());
-            session.persist(new CodeDownload(written.subject(), who, link.jobId(), readable.result(), unitOfWork.now()));
+            session.persist(
+                    new CodeDownload(written.subject(), who, link.jobId(), readable.result(), unitOfWork.now()));
             log.record(
                     session, who, SecurityEvent.Kind.EXPORT, readable.result().name());
             return true;
@@ -119,7 +120,8 @@ public class FetchingCodeExports {
 
     /** The downloads, newest first. */
     public List<CodeDownload> downloads() {
-        return unitOfWork.inOwnDatabase(session -> session.createQuery("from CodeDownload d order by d.id desc", CodeDownload.class)
+        return unitOfWork.inOwnDatabase(
+                session -> session.createQuery("from CodeDownload d order by d.id desc", CodeDownload.class)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }

@@ -1,12 +1,12 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.session.FactorDue;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -38,7 +38,8 @@ public class ManagingFactors {
     private final Assurances assurances;
 
     @Inject
-    ManagingFactors(UnitOfWork unitOfWork, Sealing sealing, RandomGenerator chance, Passkeys passkeys, Assurances assurances) {
+    ManagingFactors(
+            UnitOfWork unitOfWork, Sealing sealing, RandomGenerator chance, Passkeys passkeys, Assurances assurances) {
         this.unitOfWork = unitOfWork;
         this.sealing = sealing;
         this.chance = chance;
@@ -47,7 +48,8 @@ public class ManagingFactors {
     }
 
     public List<Factor> own() {
-        return unitOfWork.inControlDatabase(session -> Factor.of(session, unitOfWork.user().accountId()));
+        return unitOfWork.inControlDatabase(
+                session -> Factor.of(session, unitOfWork.user().accountId()));
     }
 
     /** Passkeys and apps. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.AccountState;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -42,11 +42,14 @@ public class ShowingFactors {
 
     /** The enabled account whose passkey gave this answer. */
     public Optional<SignedIn> signIn(String answer) {
-        return unitOfWork.inControlDatabase(session -> passkeys.use(session, answer)).flatMap(passkey -> {
-            Optional<SignedIn> who = accounts.standing(passkey.accountId()).map(AccountState::who);
-            who.ifPresent(person -> log.record(person, SecurityEvent.Kind.SIGN_IN, passkey.label()));
-            return who;
-        });
+        return unitOfWork
+                .inControlDatabase(session -> passkeys.use(session, answer))
+                .flatMap(passkey -> {
+                    Optional<SignedIn> who =
+                            accounts.standing(passkey.accountId()).map(AccountState::who);
+                    who.ifPresent(person -> log.record(person, SecurityEvent.Kind.SIGN_IN, passkey.label()));
+                    return who;
+                });
     }
 
     /** Returns the key of a text when it is refused. */

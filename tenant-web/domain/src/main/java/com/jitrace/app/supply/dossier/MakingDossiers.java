@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.trace.Node;
@@ -73,7 +73,8 @@ public class MakingDossiers {
     private final NamedDocuments named;
 
     @Inject
-    MakingDossiers(UnitOfWork unitOfWork, SecurityLog log, TracingParts tracing, ToldEntries told, NamedDocuments named) {
+    MakingDossiers(
+            UnitOfWork unitOfWork, SecurityLog log, TracingParts tracing, ToldEntries told, NamedDocuments named) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.tracing = tracing;
@@ -101,7 +102,8 @@ public class MakingDossiers {
         if (beginnings != 1 || items.isEmpty() || items.get(0).count() != 1) {
             return new NotMade("dossier.one-item");
         }
-        SortedSet<Long> leaves = unitOfWork.inDatabaseOf(who.organisation(), session -> told.leaves(session, trace.get()));
+        SortedSet<Long> leaves =
+                unitOfWork.inDatabaseOf(who.organisation(), session -> told.leaves(session, trace.get()));
         if (trace.get().more() || trace.get().deeper() || leaves.size() > ENTRIES_MAX) {
             return new NotMade("dossier.too-large");
         }

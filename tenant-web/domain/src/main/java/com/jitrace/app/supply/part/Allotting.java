@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.QuotaReservation;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -45,7 +45,12 @@ public class Allotting {
     private final Allotments allotments;
 
     @Inject
-    Allotting(UnitOfWork unitOfWork, Catalogue catalogue, QuotaReservation reserving, Customers customers, Allotments allotments) {
+    Allotting(
+            UnitOfWork unitOfWork,
+            Catalogue catalogue,
+            QuotaReservation reserving,
+            Customers customers,
+            Allotments allotments) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.reserving = reserving;
@@ -101,8 +106,8 @@ public class Allotting {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Row> all() {
         return unitOfWork.inOwnDatabase(session -> allotments.all(session).stream()
-                        .map(allotment -> row(session, allotment))
-                        .toList());
+                .map(allotment -> row(session, allotment))
+                .toList());
     }
 
     private Row row(Session session, Allotment allotment) {

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.media.Content;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.ProductFiles;
@@ -10,6 +9,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.InputStream;
@@ -42,7 +42,12 @@ public class PartFiles {
     private final ProductFiles files;
 
     @Inject
-    PartFiles(UnitOfWork unitOfWork, TakingFiles taking, Organisations organisations, Allotments allotments, ProductFiles files) {
+    PartFiles(
+            UnitOfWork unitOfWork,
+            TakingFiles taking,
+            Organisations organisations,
+            Allotments allotments,
+            ProductFiles files) {
         this.unitOfWork = unitOfWork;
         this.taking = taking;
         this.organisations = organisations;

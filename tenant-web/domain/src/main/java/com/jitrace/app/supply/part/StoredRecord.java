@@ -30,7 +30,8 @@ public class StoredRecord {
     @SuppressWarnings("NullAway.Init")
     protected StoredRecord() {}
 
-    public StoredRecord(PartRecord record, PartRecord.Committed committed, String authorParty, long outboxId, long now) {
+    public StoredRecord(
+            PartRecord record, PartRecord.Committed committed, String authorParty, long outboxId, long now) {
         this.commitment = committed.commitment();
         this.subject = record.subject();
         this.ref = record.ref();

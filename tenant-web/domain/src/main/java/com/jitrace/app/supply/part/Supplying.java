@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeBatch;
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -70,7 +70,12 @@ public class Supplying {
     private final Allotments allotments;
 
     @Inject
-    Supplying(UnitOfWork unitOfWork, Catalogue catalogue, ReadModel model, Organisations organisations, Allotments allotments) {
+    Supplying(
+            UnitOfWork unitOfWork,
+            Catalogue catalogue,
+            ReadModel model,
+            Organisations organisations,
+            Allotments allotments) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.model = model;

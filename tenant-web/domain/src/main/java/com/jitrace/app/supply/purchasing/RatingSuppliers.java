@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.hold.BlockedParts;
@@ -71,7 +71,12 @@ public class RatingSuppliers {
     private final OrderingParts orders;
 
     @Inject
-    RatingSuppliers(UnitOfWork unitOfWork, Customers customers, Organisations organisations, ReadModel model, OrderingParts orders) {
+    RatingSuppliers(
+            UnitOfWork unitOfWork,
+            Customers customers,
+            Organisations organisations,
+            ReadModel model,
+            OrderingParts orders) {
         this.unitOfWork = unitOfWork;
         this.customers = customers;
         this.organisations = organisations;
@@ -109,23 +114,21 @@ public class RatingSuppliers {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<RefusedPiece> refused(String key) {
         return unitOfWork.inOwnDatabase(session -> Sql.of(
-                                "SELECT p.ref, p.item_index, p.refused_for, p.findings FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
-                                        + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
-                                Sql.ascii(key),
-                                REFUSED_PIECES_MAX)
-                        .list(
-                                session,
-                                row -> GateScan.reasons(row.getString(3)).stream()
-                                        .filter(Reason::isAgainstPart)
-                                        .findFirst()
-                                        .map(
-                                                new Piece(
-                                                                row.getString(1),
-                                                                row.getInt(2),
-                                                                Finding.read(row.getString(4)))::against))
-                        .stream()
-                        .flatMap(Optional::stream)
-                        .toList());
+                        "SELECT p.ref, p.item_index, p.refused_for, p.findings FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
+                                + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
+                        Sql.ascii(key),
+                        REFUSED_PIECES_MAX)
+                .list(
+                        session,
+                        row -> GateScan.reasons(row.getString(3)).stream()
+                                .filter(Reason::isAgainstPart)
+                                .findFirst()
+                                .map(
+                                        new Piece(row.getString(1), row.getInt(2), Finding.read(row.getString(4)))
+                                                ::against))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList());
     }
 
     /** What the signed-in supplier's manufacturers hold back or have recalled of its parts. It is not told where they are. */

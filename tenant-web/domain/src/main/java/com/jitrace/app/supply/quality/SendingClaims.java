@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -58,9 +58,9 @@ public class SendingClaims {
         }
         LocalDate due = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(answerDays);
         Optional<Map<String, String>> sent = unitOfWork.inOwnDatabase(session -> new Register(session)
-                        .handled(notice)
-                        .filter(found -> found.isOpen() && found.fromParty().isEmpty())
-                        .map(found -> keep(session, found, due)));
+                .handled(notice)
+                .filter(found -> found.isOpen() && found.fromParty().isEmpty())
+                .map(found -> keep(session, found, due)));
         sent.ifPresent(claims -> claims.forEach((party, id) ->
                 customers.tellSupplier(party, "quality.claimed", due.toString(), "/console/claim.xhtml?id=" + id)));
         return sent.map(claims -> claims.isEmpty() ? Outcome.NO_SUPPLIER : Outcome.SENT)
@@ -107,19 +107,21 @@ public class SendingClaims {
     /** Where a notice stands with each supplier. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Claim> of(String notice) {
-        return unitOfWork.inOwnDatabase(session -> Claim.list(session, Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice))));
+        return unitOfWork.inOwnDatabase(
+                session -> Claim.list(session, Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice))));
     }
 
     /** What each supplier did last, by the ids of the notices that were sent. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Map<String, List<Standing>> standings() {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                                        "SELECT c.notice_id, s.name, c.state FROM quality_claim c JOIN partner s ON s.party_id = c.party_id ORDER BY s.name")
-                                .list(
-                                        session,
-                                        row -> Map.entry(
-                                                row.getString(1),
-                                                new Standing(row.getString(2), Claim.State.valueOf(row.getString(3))))))
+        return unitOfWork
+                .inOwnDatabase(session -> Sql.of(
+                                "SELECT c.notice_id, s.name, c.state FROM quality_claim c JOIN partner s ON s.party_id = c.party_id ORDER BY s.name")
+                        .list(
+                                session,
+                                row -> Map.entry(
+                                        row.getString(1),
+                                        new Standing(row.getString(2), Claim.State.valueOf(row.getString(3))))))
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartItem;

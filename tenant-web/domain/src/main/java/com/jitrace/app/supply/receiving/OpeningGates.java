@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.gate.GatePart;
 import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.GateRequest;
@@ -78,8 +78,7 @@ public class OpeningGates {
                 .anyMatch(product -> model.product(session, product).isEmpty())) {
             return new NotOpened("receiving.gate-part-unknown");
         }
-        ReceivingGate gate =
-                new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
+        ReceivingGate gate = new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
         session.persist(gate);
         session.flush();
         wish.products().forEach(product -> session.persist(new GatePart(gate.id(), product)));
@@ -104,12 +103,11 @@ public class OpeningGates {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<View> all() {
         return unitOfWork.inOwnDatabase(session -> session
-                        .createQuery(
-                                "from ReceivingGate g where g.closedAt = 0 order by g.name, g.id", ReceivingGate.class)
-                        .setMaxResults(ROWS_MAX)
-                        .list()
-                        .stream()
-                        .map(gate -> new View(gate, new GateParts(session).of(gate.id())))
-                        .toList());
+                .createQuery("from ReceivingGate g where g.closedAt = 0 order by g.name, g.id", ReceivingGate.class)
+                .setMaxResults(ROWS_MAX)
+                .list()
+                .stream()
+                .map(gate -> new View(gate, new GateParts(session).of(gate.id())))
+                .toList());
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -40,7 +40,8 @@ public class Quarantining {
     private final HoldingParts holding;
 
     @Inject
-    Quarantining(UnitOfWork unitOfWork, UnitFinding units, FactFinding finding, DecisionLog register, HoldingParts holding) {
+    Quarantining(
+            UnitOfWork unitOfWork, UnitFinding units, FactFinding finding, DecisionLog register, HoldingParts holding) {
         this.unitOfWork = unitOfWork;
         this.units = units;
         this.finding = finding;

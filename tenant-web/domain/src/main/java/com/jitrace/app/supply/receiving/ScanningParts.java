@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -68,7 +68,12 @@ public class ScanningParts {
     private final DecisionLog register;
 
     @Inject
-    ScanningParts(UnitOfWork unitOfWork, UnitFinding units, CodeLookup codeLookup, FactFinding finding, DecisionLog register) {
+    ScanningParts(
+            UnitOfWork unitOfWork,
+            UnitFinding units,
+            CodeLookup codeLookup,
+            FactFinding finding,
+            DecisionLog register) {
         this.unitOfWork = unitOfWork;
         this.units = units;
         this.codeLookup = codeLookup;

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.goods.capture.UnitLabels;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
@@ -10,6 +9,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
@@ -77,7 +77,8 @@ public class TakingSnapshots {
     private final FactFinding finding;
 
     @Inject
-    TakingSnapshots(UnitOfWork unitOfWork, Catalogue catalogue, UnitLabels labels, CodeLookup codeLookup, FactFinding finding) {
+    TakingSnapshots(
+            UnitOfWork unitOfWork, Catalogue catalogue, UnitLabels labels, CodeLookup codeLookup, FactFinding finding) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.labels = labels;

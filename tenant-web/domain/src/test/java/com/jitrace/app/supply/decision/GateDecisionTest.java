@@ -8,8 +8,6 @@ import com.jitrace.app.supply.decision.ScanFacts.Warnings;
 import com.jitrace.app.supply.decision.ScanFacts.Whereabouts;
 import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.GateScan;
-import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -131,5 +129,4 @@ class GateDecisionTest {
     private static GateDecision because(Decision decision, Reason... reasons) {
         return new GateDecision(decision, List.of(reasons));
     }
-
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-
 /** The details that a brand adds to an item's page: the parts inside, the panels of industry packs, and the vendors. */
 public final class DetailsSection {
     private final Verdict verdict;

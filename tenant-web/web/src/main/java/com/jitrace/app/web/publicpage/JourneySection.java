@@ -4,12 +4,11 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-
-import com.jitrace.app.web.publicpage.ItemPage.Fact;
 
 /** Where an item came from and went: its origin, its stops and their map. */
 public final class JourneySection {

@@ -4,11 +4,10 @@ import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-
-import com.jitrace.app.web.publicpage.ItemPage.Fact;
 
 /** What the chain proves about an item, and the data that identify this answer. */
 public final class ProofSection {
@@ -23,7 +22,8 @@ public final class ProofSection {
     }
 
     public String proofSentence() {
-        String which = NOTHING_PROVED.contains(verdict.state()) ? verdict.state().name() : "known";
+        String which =
+                NOTHING_PROVED.contains(verdict.state()) ? verdict.state().name() : "known";
         return text.say("proof." + which, String.valueOf(verdict.record().height()));
     }
 

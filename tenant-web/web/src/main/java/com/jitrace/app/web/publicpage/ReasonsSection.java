@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-
 /** The reasons for a verdict, grouped by the question that they answer. */
 public final class ReasonsSection {
     private static final Map<Verdict.Answer, String> SIGNS =

@@ -13,7 +13,8 @@ import java.util.Optional;
 public final class Answering {
     private Answering() {}
 
-    public static void answer(HttpServletRequest request, HttpServletResponse response, Refusal refusal) throws IOException {
+    public static void answer(HttpServletRequest request, HttpServletResponse response, Refusal refusal)
+            throws IOException {
         if (response.isCommitted()) {
             return;
         }

@@ -38,7 +38,6 @@ final class KeyScopes {
             Map.entry("gates", Scope.CAPTURE),
             Map.entry("scans", Scope.CAPTURE),
             Map.entry("holds", Scope.CAPTURE),
-            Map.entry("capture", Scope.CAPTURE),
             Map.entry("items", Scope.READ),
             Map.entry("partners", Scope.PARTNERS));
     private static final int AREA = 3;

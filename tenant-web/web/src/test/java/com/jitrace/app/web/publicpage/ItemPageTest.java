@@ -330,7 +330,10 @@ class ItemPageTest {
                         tuple("96件 · 2026年9月21日至2026年10月31日装入 · 由授权供应商制造", "Helan Estate正在核查此零件。使用产品前请咨询Helan Estate。"),
                         tuple("2件 · 2026年9月21日装入 · 由Helan Estate及授权供应商制造", "Helan Estate已召回此零件。使用产品前请咨询Helan Estate。"),
                         tuple("8件 · 2026年9月21日装入", ""));
-        assertThat(page(withInside(List.of()), Language.ENGLISH).detailsSection().inside()).isEmpty();
+        assertThat(page(withInside(List.of()), Language.ENGLISH)
+                        .detailsSection()
+                        .inside())
+                .isEmpty();
     }
 
     @Test

@@ -29,8 +29,7 @@ public class MovementOutcome {
     }
 
     /** Goes to the page with a message about the act, or stays and shows what is wrong. */
-    public @Nullable
-    String tell(String page, String act, Recorded recorded) {
+    public @Nullable String tell(String page, String act, Recorded recorded) {
         if (recorded instanceof Recorded.Waiting waiting) {
             return shell.go(page, "goods.recorded." + act, waiting.items());
         }
@@ -86,8 +85,7 @@ public class MovementOutcome {
     }
 
     /** Shows that the place is unknown, with similar ones. */
-    public @Nullable
-    String noPlace(PlaceForm place) {
+    public @Nullable String noPlace(PlaceForm place) {
         String near = place.meant().stream()
                 .map(code -> code + " · " + Regions.name(code, shell.text().language()))
                 .collect(Collectors.joining("; "));
