@@ -43,7 +43,10 @@ public final class WebBeans implements Extension {
             SecurityFilter.class);
 
     private static final List<String> PACKAGE_PRIVATE = List.of(
-            "publicpage.GuessDesk", "publicpage.PageMaker", "security.SecurityFilter$Settled", "security.SignInDelay");
+            "publicpage.GuessDesk",
+            "publicpage.PageMaker",
+            "security.SecurityFilter$Settled",
+            "security.signin.SignInDelay");
 
     void add(@Observes BeforeBeanDiscovery discovery) {
         Stream.of(
