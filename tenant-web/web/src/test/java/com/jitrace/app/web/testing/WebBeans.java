@@ -5,13 +5,13 @@ import com.jitrace.app.web.publicpage.LinkAnswers;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.rest.ChainServlet;
-import com.jitrace.app.web.security.AccountStore;
-import com.jitrace.app.web.security.AnonymousRateLimits;
-import com.jitrace.app.web.security.CallerAuthentication;
-import com.jitrace.app.web.security.CodeGuessLimiter;
-import com.jitrace.app.web.security.HiddenCodeLimiter;
 import com.jitrace.app.web.security.Idempotency;
 import com.jitrace.app.web.security.SecurityFilter;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.CodeGuessLimiter;
+import com.jitrace.app.web.security.address.HiddenCodeLimiter;
+import com.jitrace.app.web.security.signin.AccountStore;
+import com.jitrace.app.web.security.signin.CallerAuthentication;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
@@ -43,7 +43,10 @@ public final class WebBeans implements Extension {
             SecurityFilter.class);
 
     private static final List<String> PACKAGE_PRIVATE = List.of(
-            "publicpage.GuessDesk", "publicpage.PageMaker", "security.SecurityFilter$Settled", "security.SignInDelay");
+            "publicpage.GuessDesk",
+            "publicpage.PageMaker",
+            "security.SecurityFilter$Settled",
+            "security.signin.SignInDelay");
 
     void add(@Observes BeforeBeanDiscovery discovery) {
         Stream.of(

@@ -1,0 +1,188 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.movement.MovementCommand;
+import com.jitrace.app.goods.movement.PackGoods;
+import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.ReleaseAndPackGoods;
+import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.ReleaseRange;
+import com.jitrace.app.goods.movement.ReturnGoods;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.UnpackGoods;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.form.RangeForm;
+import com.jitrace.app.web.console.insight.GoodsList;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Releases, ships, receives, packs and sells goods: rows of a list, or scanned codes. */
+@Named
+@RequestScoped
+public class GoodsPage {
+    private String codes = "";
+    private final RangeForm range = new RangeForm();
+    private final PlaceForm place = new PlaceForm();
+    private String to = "";
+    private String unit = "";
+    private String sscc = "";
+
+    private Optional<Selection> rows = Optional.empty();
+
+    private final GoodsChoices choices;
+    private final MovementSubmitter submitter;
+    private final GoodsList list;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, Here here, Shell shell) {
+        this.choices = choices;
+        this.submitter = submitter;
+        this.list = list;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        codes = here.text("scanned");
+        choices.lastPlace().ifPresent(last -> place.show(last, shell.text().language()));
+    }
+
+    /** Records the chosen act for the chosen rows. */
+    public @Nullable String recordRows() {
+        rows = list.chosen();
+        return rows.isPresent() ? record() : shell.refuse(shell.say("rows.changed"));
+    }
+
+    /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
+    public @Nullable String record() {
+        place.where().ifPresent(choices::keepPlace);
+        return switch (here.text("act")) {
+            case "release" -> release();
+            case "ship" -> ship(ShipGoods.PartialCase.ASK);
+            case "receive" -> submit("receive", where -> new ReceiveGoods(contents(), where));
+            case "sell" -> sell();
+            case "return" -> submit("return", where -> new ReturnGoods(contents(), where));
+            case "pack" -> submit("pack", this::packing);
+            case "unpack" -> unpack();
+            default -> shell.refuse(shell.say("rows.no-act"));
+        };
+    }
+
+    /** The row of a new order may have more items than one record takes. */
+    private @Nullable String release() {
+        if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
+            return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
+        }
+        return submit("release", where -> new ReleaseGoods(contents(), where));
+    }
+
+    /** Ships cases as a whole when only some of their items are named. */
+    public @Nullable String shipWhole() {
+        return ship(ShipGoods.PartialCase.WHOLE);
+    }
+
+    /** Takes the named items out of their cases and ships them. */
+    public @Nullable String shipPieces() {
+        return ship(ShipGoods.PartialCase.PIECES);
+    }
+
+    private @Nullable String ship(ShipGoods.PartialCase partialCase) {
+        return to.isEmpty()
+                ? shell.refuseAt("to", shell.say("goods.no-addressee"))
+                : submit("ship", where -> new ShipGoods(contents(), to, where, partialCase));
+    }
+
+    private @Nullable String sell() {
+        return !place.unread() && place.where().isEmpty()
+                ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
+                : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
+    }
+
+    /** Packs the named goods into a new unit, or into the named one. */
+    private PackGoods packing(Optional<PlaceInput> where) {
+        return new PackGoods(contents(), named(unit), named(sscc), where);
+    }
+
+    /** Packs, but first releases the items that are not released yet. */
+    public @Nullable String releaseAndPack() {
+        return submit("pack", where -> new ReleaseAndPackGoods(packing(where)));
+    }
+
+    /** Fills in the next free SSCC; packs nothing. */
+    public @Nullable String number() {
+        Optional<Sscc> next = choices.nextSscc();
+        sscc = next.map(Sscc::value).orElse(sscc);
+        return next.isPresent() ? null : shell.refuse(shell.say("goods.no-number"));
+    }
+
+    private @Nullable String unpack() {
+        return submit("unpack", where -> new UnpackGoods(contents(), unit, where));
+    }
+
+    private @Nullable String submit(String act, Function<Optional<PlaceInput>, MovementCommand> command) {
+        return submitter.submit(act, place, command);
+    }
+
+    private static Optional<String> named(String text) {
+        return Optional.of(text.trim()).filter(given -> !given.isEmpty());
+    }
+
+    private Selection contents() {
+        return rows.orElseGet(
+                () -> codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes));
+    }
+
+    public RangeForm getRange() {
+        return range;
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public String getCodes() {
+        return codes;
+    }
+
+    public void setCodes(@Nullable String codes) {
+        this.codes = codes == null ? "" : codes;
+    }
+
+    public String getTo() {
+        return to;
+    }
+
+    public void setTo(@Nullable String to) {
+        this.to = to == null ? "" : to;
+    }
+
+    public String getUnit() {
+        return unit;
+    }
+
+    public void setUnit(@Nullable String unit) {
+        this.unit = unit == null ? "" : unit;
+    }
+
+    public String getSscc() {
+        return sscc;
+    }
+
+    public void setSscc(@Nullable String sscc) {
+        this.sscc = sscc == null ? "" : sscc;
+    }
+}
