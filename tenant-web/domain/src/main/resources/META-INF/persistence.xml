@@ -61,7 +61,6 @@
     <class>com.jitrace.app.organisation.account.SecurityEvent</class>
     <class>com.jitrace.app.sync.outbox.Opening</class>
     <class>com.jitrace.app.sync.outbox.Document</class>
-    <class>com.jitrace.app.organisation.idempotency.IdempotencyRow</class>
     <class>com.jitrace.app.sync.outbox.OutboxLease</class>
     <class>com.jitrace.app.sync.outbox.OutboxRow</class>
     <class>com.jitrace.app.sync.readmodel.Cursor</class>

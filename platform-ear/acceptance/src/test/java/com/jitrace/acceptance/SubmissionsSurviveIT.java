@@ -10,9 +10,11 @@ import java.net.ConnectException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Ends the system during submissions, by turns with SIGKILL for all processes and with SIGTERM for the launcher: every acknowledged submission must be
- * on the chain exactly once, and the read model must be correct. A stop also answers each request that the server has taken.
+ * on the chain and in the event log exactly once, and the read model must be correct. Each request is repeated with its key after the restart. A stop also answers each request that the server has taken.
  */
 @Tag("deep-installation")
 @Tag("always")
@@ -43,6 +45,9 @@ class SubmissionsSurviveIT {
     private final Path home = newHome();
     private final Map<Integer, String> acknowledged = new ConcurrentHashMap<>();
     private final List<IOException> unanswered = new CopyOnWriteArrayList<>();
+    private final Set<Integer> sentLastRound = ConcurrentHashMap.newKeySet();
+    private int cutOff;
+    private int replayed;
     private volatile boolean refused;
     private List<String[]> codes = List.of();
 
@@ -57,6 +62,7 @@ class SubmissionsSurviveIT {
                 if (codes.isEmpty()) {
                     codes = releasedCodes(brand);
                 }
+                repeatTheLastRound(brand);
                 submitUntilTheEnd(running, brand, end * A_ROUND, endAfter, end % 2 == 1);
             }
         }
@@ -65,24 +71,23 @@ class SubmissionsSurviveIT {
         try (LauncherProcess again =
                 LauncherProcess.start(home, Map.of("JITRACE_DEMO", "true")).ready()) {
             Client brand = Client.of(again.url(), "brand-admin");
+            repeatTheLastRound(brand);
             acknowledged
                     .values()
                     .forEach(submission -> assertThat(brand.outcome(submission).getString("state"))
                             .isEqualTo("FINAL"));
-            int soldWithoutWord = 0;
             for (int i = 0; i < SUBMISSIONS; i++) {
-                int sales = sales(brand, codes.get(i));
-                if (acknowledged.containsKey(i)) {
-                    assertThat(sales).as("sales of item " + i).isEqualTo(1);
-                } else {
-                    assertThat(sales).as("sales of item " + i).isLessThanOrEqualTo(1);
-                    soldWithoutWord += sales;
-                }
+                assertThat(sales(brand, codes.get(i)))
+                        .as("sales of item " + i)
+                        .isEqualTo(acknowledged.containsKey(i) ? 1 : 0);
             }
-            System.out.println("kills-under-load: " + ENDS + " ends under " + SUBMISSIONS + " submissions: "
-                    + acknowledged.size() + " acknowledged, all final and once; " + soldWithoutWord
-                    + " more were durable without their answer having arrived; 0 lost, 0 twice");
             theRebuiltReadModelIsEqual(brand);
+            assertThat(salesInTheEventLog(brand))
+                    .hasSameSizeAs(acknowledged.keySet())
+                    .doesNotHaveDuplicates();
+            System.out.println("kills-under-load: " + ENDS + " ends, " + acknowledged.size()
+                    + " sales, all final, once and with one event; of " + cutOff + " that were cut off, " + replayed
+                    + " got their first answer and the others were done when repeated; 0 lost, 0 twice, 0 stuck");
         }
     }
 
@@ -97,7 +102,8 @@ class SubmissionsSurviveIT {
             int item = i;
             clients.execute(() -> {
                 if (!refused) {
-                    sell(brand, item, codes.get(item)[2]);
+                    sentLastRound.add(item);
+                    sell(brand, item);
                 }
                 sent.countDown();
             });
@@ -148,20 +154,60 @@ class SubmissionsSurviveIT {
         throw new AssertionError("blocks kept coming while the read model was rebuilt");
     }
 
-    private void sell(Client brand, int item, String code) {
+    private HttpResponse<String> sendSale(Client brand, int item) throws IOException, InterruptedException {
+        return brand.sendOnce(
+                "/api/v1/sales",
+                "{\"codes\":[\"" + codes.get(item)[2] + "\"],\"region\":\"FR-ARA\",\"city\":\"Lyon\"}",
+                "sale-" + item);
+    }
+
+    private static String submission(HttpResponse<String> accepted) {
+        return ((JsonObject) Client.read(accepted.body()))
+                .getJsonArray("submissions")
+                .get(0)
+                .toString();
+    }
+
+    private void repeatTheLastRound(Client brand) throws IOException, InterruptedException {
+        for (int item : sentLastRound) {
+            HttpResponse<String> answer = sendSale(brand, item);
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
+            String first = acknowledged.putIfAbsent(item, submission(answer));
+            if (first == null) {
+                cutOff++;
+                replayed += answer.headers().firstValue("Idempotency-Replayed").isPresent() ? 1 : 0;
+            } else {
+                assertThat(submission(answer)).isEqualTo(first);
+            }
+        }
+        sentLastRound.clear();
+    }
+
+    /** The sold items of this test's batch, which is the last one that was issued. */
+    private static List<String> salesInTheEventLog(Client brand) {
+        List<String> sold = new ArrayList<>();
+        String after = "0";
+        List<JsonObject> events;
+        do {
+            JsonObject page = (JsonObject) brand.get("/api/v1/events?type=entry.issue&type=entry.sell&after=" + after);
+            events = page.getJsonArray("events").getValuesAs(JsonObject.class);
+            for (JsonObject event : events) {
+                if (event.getString("type").equals("entry.issue")) {
+                    sold.clear();
+                } else {
+                    sold.add(event.getJsonObject("data").getJsonArray("ranges").getString(0));
+                }
+            }
+            after = page.getJsonNumber("next").toString();
+        } while (!events.isEmpty());
+        return sold;
+    }
+
+    private void sell(Client brand, int item) {
         try {
-            HttpResponse<String> answer = brand.send(
-                    "POST",
-                    "/api/v1/sales",
-                    "application/json",
-                    "{\"codes\":[\"" + code + "\"],\"region\":\"FR-ARA\",\"city\":\"Lyon\"}");
+            HttpResponse<String> answer = sendSale(brand, item);
             if (answer.statusCode() == 202) {
-                acknowledged.put(
-                        item,
-                        ((JsonObject) Client.read(answer.body()))
-                                .getJsonArray("submissions")
-                                .get(0)
-                                .toString());
+                acknowledged.put(item, submission(answer));
             } else {
                 refused = true;
             }

@@ -41,7 +41,7 @@ class OneWayTest {
     void databasesAloneKnowsTransactions() {
         noClasses()
                 .that()
-                .doNotHaveSimpleName("Databases")
+                .haveNameNotMatching(".*\\.tenancy\\.(Databases|Transaction)")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(UserTransaction.class, TransactionSynchronizationRegistry.class)

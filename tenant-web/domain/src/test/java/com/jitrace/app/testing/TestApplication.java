@@ -1,6 +1,7 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Dispatcher;
 import com.jitrace.app.organisation.job.JobLoop;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -110,12 +111,16 @@ public final class TestApplication {
         return the(Provided.class).clock();
     }
 
-    /** Runs work like a request of a signed-in user. */
+    /** Runs work like a request of a signed-in user. Events are delivered before and after it. */
     public <T> T as(SignedIn who, Supplier<T> work) {
+        deliverEvents();
+        T result;
         try (Request request = request()) {
             request.signIn(who);
-            return work.get();
+            result = work.get();
         }
+        deliverEvents();
+        return result;
     }
 
     /** Begins a request of a visitor on this thread. */
@@ -165,6 +170,7 @@ public final class TestApplication {
     public void settle() {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             boolean moving = work();
+            moving |= deliverEvents();
             for (Organisation organisation : the(Organisations.class).all()) {
                 moving |=
                         isPresent(organisation.id()) && the(OutboxSender.class).round(organisation.id());
@@ -179,6 +185,20 @@ public final class TestApplication {
             }
         }
         throw new IllegalStateException("still moving after " + ROUNDS_MAX + " rounds");
+    }
+
+    /** Delivers the events that were published; true if there were any. */
+    public boolean deliverEvents() {
+        try {
+            boolean any = false;
+            while (the(Dispatcher.class).deliverNext(0)) {
+                any = true;
+            }
+            return any;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted at an event", e);
+        }
     }
 
     private boolean work() {

@@ -1,12 +1,12 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.consumer.scananalysis.CountingChecks;
+import com.jitrace.app.organisation.event.DispatchLoop;
 import com.jitrace.app.organisation.job.JobLoop;
 import com.jitrace.app.organisation.notification.MailLoop;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.start.demo.DemoSeeding;
-import com.jitrace.app.supply.quality.TellingLoop;
 import com.jitrace.app.sync.outbox.SendingLoop;
 import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.app.sync.projection.ChainOfDatabases;
@@ -73,7 +73,7 @@ public class ApplicationStart {
     private CountingChecks checks;
 
     @Inject
-    private TellingLoop notices;
+    private DispatchLoop events;
 
     @Inject
     private JobLoop jobs;
@@ -116,7 +116,9 @@ public class ApplicationStart {
         }
         run("jitrace-sending", sending::run);
         run("jitrace-checks", checks::run);
-        run("jitrace-notices", notices::run);
+        for (int i = 1; i <= DispatchLoop.THREADS; i++) {
+            run("jitrace-events-" + i, events::run);
+        }
         run("jitrace-mail", mail::run);
         jobs.resume();
         for (int i = 1; i <= JobLoop.JOBS_AT_ONCE_MAX; i++) {

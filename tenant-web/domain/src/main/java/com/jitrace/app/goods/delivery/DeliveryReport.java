@@ -41,7 +41,6 @@ class DeliveryReport {
     private long outboxId;
     private long reportedAt;
     private long changedAt;
-    private long toldAt;
 
     @SuppressWarnings("NullAway.Init")
     protected DeliveryReport() {}
@@ -67,10 +66,9 @@ class DeliveryReport {
     }
 
     /** The copy for the sender's database. */
-    DeliveryReport forSender(long now) {
+    DeliveryReport forSender() {
         DeliveryReport copy = new DeliveryReport(id, subject(), 0, reportedAt);
         copy.byUs = true;
-        copy.toldAt = now;
         return copy;
     }
 
@@ -135,17 +133,13 @@ class DeliveryReport {
         changed(now);
     }
 
-    /** The time must be later than the last delivery to the other side, even within the same millisecond, or the change would not be sent. */
+    /** Its newest change, for the event log. */
+    DeliveryReportChanged change() {
+        return new DeliveryReportChanged(id, changedAt);
+    }
+
+    /** Each change has a later time, even within the same millisecond, because the time is part of its event's key. */
     private void changed(long now) {
-        changedAt = Math.max(now, Math.max(changedAt, toldAt) + 1);
-    }
-
-    long changedAt() {
-        return changedAt;
-    }
-
-    /** The other side has every change up to this time. */
-    void told(long upTo) {
-        toldAt = Math.max(toldAt, upTo);
+        changedAt = Math.max(now, changedAt + 1);
     }
 }

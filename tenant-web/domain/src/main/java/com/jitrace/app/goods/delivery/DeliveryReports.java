@@ -39,14 +39,6 @@ record DeliveryReports(Session session) {
                 .list();
     }
 
-    /** Reports with changes that the other side does not have yet. */
-    List<DeliveryReport> untold() {
-        return session.createQuery(
-                        "from DeliveryReport d where d.toldAt < d.changedAt order by d.changedAt", DeliveryReport.class)
-                .setMaxResults(ROWS_MAX)
-                .list();
-    }
-
     /** The pieces that this organisation reported like this as their receiver, in reports that are still open. */
     Pieces reported(DeliveryReport.Kind kind, Pieces among) {
         return among.refs().isEmpty()

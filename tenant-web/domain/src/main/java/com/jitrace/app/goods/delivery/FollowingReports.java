@@ -23,9 +23,9 @@ class FollowingReports {
         this.model = model;
     }
 
-    /** Closes the reports whose pieces are all settled; true if there were any. */
-    boolean endWhatEnded(Session session, long now) {
-        boolean any = false;
+    /** Closes the reports whose pieces are all settled; returns them. */
+    List<DeliveryReport> endWhatEnded(Session session, long now) {
+        List<DeliveryReport> ended = new ArrayList<>();
         for (DeliveryReport report : new DeliveryReports(session).open()) {
             List<DeliveryState> states = runs(session, report).stream()
                     .map(run -> DeliveryState.of(report.subject(), run.state()))
@@ -37,10 +37,10 @@ class FollowingReports {
                                 .findFirst()
                                 .orElse(DeliveryState.WRITTEN_OFF),
                         now);
-                any = true;
+                ended.add(report);
             }
         }
-        return any;
+        return ended;
     }
 
     private List<Run> runs(Session session, DeliveryReport report) {

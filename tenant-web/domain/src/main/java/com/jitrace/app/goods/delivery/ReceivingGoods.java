@@ -91,9 +91,6 @@ public class ReceivingGoods {
     private ReportingDeliveries reports;
 
     @Inject
-    private TellingPartners partners;
-
-    @Inject
     private ReadModel model;
 
     @Inject
@@ -188,14 +185,12 @@ public class ReceivingGoods {
         }
         Goods goods = new Goods(arriving(self, arrival), shares.of(self, surplus), shares.of(self, said.damaged()));
         Set<String> own = reports.own(self);
-        Receipt receipt = databases.of(self, session -> {
+        return databases.of(self, session -> {
             ReportingDeliveries.Subjects subjects = reports.subjects(session, own, said);
             return subjects.refusals().isEmpty()
                     ? write(session, who, where, goods, comparison, subjects)
                     : new NotReceived(subjects.refusals());
         });
-        partners.tell(self);
-        return receipt;
     }
 
     /** A missing piece may belong to a case whose label was scanned, but a piece that was scanned itself, or is damaged, is not missing. */

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -32,12 +33,14 @@ class ReportingDeliveries {
 
     private final Organisations organisations;
     private final ReadModel model;
+    private final Events events;
     private final RandomGenerator chance;
 
     @Inject
-    ReportingDeliveries(Organisations organisations, ReadModel model, RandomGenerator chance) {
+    ReportingDeliveries(Organisations organisations, ReadModel model, Events events, RandomGenerator chance) {
         this.organisations = organisations;
         this.model = model;
+        this.events = events;
         this.chance = chance;
     }
 
@@ -114,13 +117,16 @@ class ReportingDeliveries {
     }
 
     /**
-     * Stores the reports; {@link TellingPartners} copies them to the senders.
+     * Stores the reports; {@link CopyingReports} copies them to the senders.
      *
      * @param receipt row of the outbox with which the pieces come in, or 0
      */
     void keep(Session session, Subjects subjects, long receipt, long now) {
-        subjects.all()
-                .forEach(subject -> session.persist(
-                        new DeliveryReport(OrganisationId.random(chance).value(), subject, receipt, now)));
+        for (DeliveryReport.Subject subject : subjects.all()) {
+            DeliveryReport report =
+                    new DeliveryReport(OrganisationId.random(chance).value(), subject, receipt, now);
+            session.persist(report);
+            events.publish(session, report.change());
+        }
     }
 }

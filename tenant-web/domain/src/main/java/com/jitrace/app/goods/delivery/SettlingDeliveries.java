@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -50,7 +51,7 @@ public class SettlingDeliveries {
     private final Databases databases;
     private final FollowingReports following;
     private final SettlementMoves moves;
-    private final TellingPartners partners;
+    private final Events events;
     private final CurrentUser user;
 
     @Inject
@@ -59,15 +60,11 @@ public class SettlingDeliveries {
     @Inject
     @SuppressWarnings("NullAway.Init")
     SettlingDeliveries(
-            Databases databases,
-            FollowingReports following,
-            SettlementMoves moves,
-            TellingPartners partners,
-            CurrentUser user) {
+            Databases databases, FollowingReports following, SettlementMoves moves, Events events, CurrentUser user) {
         this.databases = databases;
         this.following = following;
         this.moves = moves;
-        this.partners = partners;
+        this.events = events;
         this.user = user;
     }
 
@@ -85,10 +82,10 @@ public class SettlingDeliveries {
 
     private List<ReportedPieces> lines(SignedIn who, boolean withEnded) {
         OrganisationId self = who.organisation();
-        boolean ended = databases.of(self, session -> following.endWhatEnded(session, clock.millis()));
-        if (ended) {
-            partners.tell(self);
-        }
+        databases.of(self, session -> {
+            following.endWhatEnded(session, clock.millis()).forEach(report -> events.publish(session, report.change()));
+            return true;
+        });
         return databases.of(self, session -> {
             DeliveryReports reports = new DeliveryReports(session);
             return Stream.concat(reports.open().stream(), withEnded ? reports.ended().stream() : Stream.of())
@@ -115,10 +112,7 @@ public class SettlingDeliveries {
             return new NotSettled("delivery.not-now");
         }
         List<SettlementMoves.Move> planned = moves.plan(self, found.get(), pieces, decision);
-        Settlement outcome =
-                databases.of(self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
-        partners.tell(self);
-        return outcome;
+        return databases.of(self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
     }
 
     private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}
@@ -129,11 +123,13 @@ public class SettlingDeliveries {
         if (choice.decision() == DeliveryDecision.KEEP) {
             boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
             report.end(missing ? DeliveryState.TURNED_UP : DeliveryState.GOOD_AFTER_ALL, clock.millis());
+            events.publish(session, report.change());
             return new Settled(List.of(), choice.decision(), items);
         }
         boolean allowed = moves.areAllowed(session, planned, choice.where(), clock.millis());
         if (choice.decision() == DeliveryDecision.ASK_BACK || !allowed && SettlementMoves.areCorrections(planned)) {
             report.askBack(clock.millis());
+            events.publish(session, report.change());
             return new Settled(List.of(), DeliveryDecision.ASK_BACK, items);
         } else if (!allowed) {
             return new NotSettled("capture.not-authorised");

@@ -1,11 +1,12 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.event.DomainEvent;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -18,8 +19,20 @@ import org.hibernate.Session;
 /** Writes the security log of each organisation into its own database; the hash of each entry covers the one before it. */
 @ApplicationScoped
 public class SecurityLog {
-    /** Observers hear of each entry after its commit. */
-    public record Written(OrganisationId organisation, SecurityEvent entry) {}
+    /** An entry was added to the security log. */
+    public record EntryWritten(long entry, String hash) implements DomainEvent {
+        public static final String TYPE = PRIVATE + "security.entry-written";
+
+        @Override
+        public String type() {
+            return TYPE;
+        }
+
+        @Override
+        public String key() {
+            return hash;
+        }
+    }
 
     /** Stands for the account when the installation itself did something. */
     static final String INSTALLATION = "0".repeat(32);
@@ -32,14 +45,14 @@ public class SecurityLog {
     private final Databases databases;
     private final Clock clock;
 
-    private final Event<Written> observers;
+    private final Events events;
 
     @Inject
-    SecurityLog(Databases databases, Clock clock, Event<Written> observers) {
+    SecurityLog(Databases databases, Clock clock, Events events) {
         this.databases = databases;
         this.clock = clock;
 
-        this.observers = observers;
+        this.events = events;
     }
 
     /** Records what a user did, in a transaction of its own on the database of the user's organisation. */
@@ -54,7 +67,7 @@ public class SecurityLog {
 
     /** The same in the caller's transaction on the organisation's database. */
     public void record(Session session, SignedIn who, SecurityEvent.Kind kind, String subject) {
-        append(session, who.organisation(), entry(kind, who.accountId(), who.displayName(), subject));
+        append(session, entry(kind, who.accountId(), who.displayName(), subject));
     }
 
     /** The same for requests that were made in the installation's data folder. */
@@ -90,18 +103,18 @@ public class SecurityLog {
 
     private void write(OrganisationId organisation, SecurityEvent entry) {
         databases.of(organisation, session -> {
-            append(session, organisation, entry);
+            append(session, entry);
             return true;
         });
     }
 
-    private void append(Session session, OrganisationId organisation, SecurityEvent entry) {
+    private void append(Session session, SecurityEvent entry) {
         String previous = Sql.of("SELECT hash FROM security_head WHERE id = 1 FOR UPDATE")
                 .texts(session)
                 .getFirst();
         SecurityEvent row = entry.after(previous, clock.millis());
         session.persist(row);
         Sql.of("UPDATE security_head SET hash = ? WHERE id = 1", row.hash()).execute(session);
-        databases.afterCommit(() -> observers.fire(new Written(organisation, row)));
+        events.publish(session, new EntryWritten(row.id(), row.hash()));
     }
 }

@@ -6,8 +6,7 @@ import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -63,7 +62,7 @@ public class TwoPersons {
     private final RandomGenerator chance;
 
     @Inject
-    private Notifications notices;
+    private Events events;
 
     @Inject
     private Sponsors sponsors;
@@ -91,7 +90,7 @@ public class TwoPersons {
         ApprovalRequest request =
                 new ApprovalRequest(OrganisationId.random(chance).value(), user.required(), question, clock.millis());
         session.persist(request);
-        notices.mailColleagues(session, request.askedBy(), handler.deciders(), news(request, "approval.asked"));
+        publish(session, request);
         return request;
     }
 
@@ -128,7 +127,7 @@ public class TwoPersons {
         }
         if (!approve) {
             request.decided(who, ApprovalRequest.State.DECLINED, "", clock.millis());
-            tell(session, request, "approval.declined");
+            publish(session, request);
             return new Decided(request);
         }
         if (handler.needsRecentFactor()) {
@@ -140,16 +139,20 @@ public class TwoPersons {
         }
         request.decided(
                 who, ApprovalRequest.State.APPROVED, ((Decidable.Executed) execution).reference(), clock.millis());
-        tell(session, request, "approval.approved");
+        publish(session, request);
         return new Decided(request);
     }
 
-    private void tell(Session session, ApprovalRequest request, String kind) {
-        notices.tell(session, request.askedBy(), news(request, kind));
-    }
-
-    private static NewNotification news(ApprovalRequest request, String kind) {
-        return new NewNotification(kind, request.kind() + " " + request.subject(), "/console/approvals.xhtml");
+    private void publish(Session session, ApprovalRequest request) {
+        events.publish(
+                session,
+                new ApprovalChanged(
+                        request.id(),
+                        request.state(),
+                        request.kind(),
+                        request.subject(),
+                        request.askedBy(),
+                        handler(request.kind()).deciders()));
     }
 
     /** The requests that the signed-in user made or can decide, newest first. */

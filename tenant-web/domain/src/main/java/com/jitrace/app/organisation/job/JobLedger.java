@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -38,7 +37,7 @@ public class JobLedger {
     private final RandomGenerator chance;
 
     @Inject
-    private Notifications notices;
+    private Events events;
 
     @Inject
     private WebNode node;
@@ -53,8 +52,8 @@ public class JobLedger {
     }
 
     /** For tests without a container: sets what is injected otherwise. */
-    JobLedger with(Notifications theirNotices, WebNode theirNode) {
-        notices = theirNotices;
+    JobLedger with(Events theirEvents, WebNode theirNode) {
+        events = theirEvents;
         node = theirNode;
         return this;
     }
@@ -147,7 +146,7 @@ public class JobLedger {
                     dropFile(organisation, stored);
                 }
                 stored.finished(ending, now, until);
-                tell(session, stored, "job.done");
+                publishEnd(session, stored);
             });
             return job.isPresent();
         });
@@ -180,17 +179,16 @@ public class JobLedger {
     private void end(Session session, OrganisationId organisation, Job job, Consumer<Job> as) {
         as.accept(job);
         if (job.state() == Job.State.FAILED) {
-            tell(session, job, "job.failed");
+            publishEnd(session, job);
         }
         dropFile(organisation, job);
         works.of(job.kind()).givenUp(session, job.parameters());
     }
 
-    private void tell(Session session, Job job, String kind) {
-        notices.tell(
+    private void publishEnd(Session session, Job job) {
+        events.publish(
                 session,
-                job.createdBy(),
-                new NewNotification(kind, job.kind() + " " + job.subject(), "/console/jobs.xhtml"));
+                new JobEnded(job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
     }
 
     private void dropFile(OrganisationId organisation, Job job) {

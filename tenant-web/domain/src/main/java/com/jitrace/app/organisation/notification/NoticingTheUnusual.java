@@ -4,21 +4,23 @@ import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
 /** Notifies people of entries in the security log that may mean an intruder: a new administrator, a sign-in from a new net, many exports, changed factors, an announced end. */
 @ApplicationScoped
-class NoticingTheUnusual {
+class NoticingTheUnusual implements Subscriber {
     private static final int HOURLY_EXPORTS = 20;
     private static final int SIGN_INS_COMPARED_MAX = 200;
     private static final Set<SecurityEvent.Kind> OF_FACTORS =
@@ -26,40 +28,60 @@ class NoticingTheUnusual {
 
     private final Databases databases;
     private final Accounts accounts;
-    private final Notifications notifications;
+    private final Notifying notifying;
 
     @Inject
-    NoticingTheUnusual(Databases databases, Accounts accounts, Notifications notifications) {
+    NoticingTheUnusual(Databases databases, Accounts accounts, Notifying notifying) {
         this.databases = databases;
         this.accounts = accounts;
-        this.notifications = notifications;
+        this.notifying = notifying;
     }
 
-    void written(@Observes SecurityLog.Written written) {
-        OrganisationId organisation = written.organisation();
-        SecurityEvent entry = written.entry();
+    @Override
+    public String name() {
+        return "security-notifications";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(SecurityLog.EntryWritten.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        long id = event.as(SecurityLog.EntryWritten.class).entry();
+        databases
+                .of(organisation, session -> Optional.ofNullable(session.find(SecurityEvent.class, id)))
+                .ifPresent(entry -> notice(organisation, event, entry));
+        return Result.DONE;
+    }
+
+    private void notice(OrganisationId organisation, StoredEvent event, SecurityEvent entry) {
         if (entry.kind() == SecurityEvent.Kind.ADMINISTRATOR) {
-            tellAdministrators(written, "security.administrator", entry.subject());
+            notifyAdministrators(organisation, event, entry, "security.administrator", entry.subject());
         } else if (entry.kind() == SecurityEvent.Kind.EXPORT
                 && databases.of(organisation, session -> exportsInAnHour(session, entry)) == HOURLY_EXPORTS) {
-            tellAdministrators(written, "security.exports", entry.who());
+            notifyAdministrators(organisation, event, entry, "security.exports", entry.who());
         } else if (entry.kind() == SecurityEvent.Kind.PROVIDER_SET) {
-            tellAdministrators(written, "security.provider", entry.subject());
+            notifyAdministrators(organisation, event, entry, "security.provider", entry.subject());
         } else if (entry.kind() == SecurityEvent.Kind.END_ANNOUNCED) {
-            tell(
+            notifying.roles(
                     organisation,
-                    accounts.having(organisation, Set.of(Role.values())),
+                    Set.of(Role.values()),
+                    event,
                     new NewNotification("security.end", entry.subject(), "/console/home.xhtml"));
         } else if (OF_FACTORS.contains(entry.kind())) {
-            tell(
+            notifying.accounts(
                     organisation,
                     List.of(entry.accountId()),
+                    event,
                     new NewNotification("security.factor", entry.address(), "/console/factors.xhtml"));
         } else if (entry.kind() == SecurityEvent.Kind.SIGN_IN
                 && databases.of(organisation, session -> isFromNewNet(session, entry))) {
-            tell(
+            notifying.accounts(
                     organisation,
                     List.of(entry.accountId()),
+                    event,
                     new NewNotification("security.net", entry.address(), "/console/account.xhtml"));
         }
     }
@@ -83,17 +105,11 @@ class NoticingTheUnusual {
         return !known.isEmpty() && !known.contains(new Caller(entry.address()).net());
     }
 
-    private void tellAdministrators(SecurityLog.Written written, String kind, String argument) {
-        List<String> others = accounts.administrators(written.organisation()).stream()
-                .filter(id -> !id.equals(written.entry().accountId()))
+    private void notifyAdministrators(
+            OrganisationId organisation, StoredEvent event, SecurityEvent entry, String kind, String argument) {
+        List<String> others = accounts.administrators(organisation).stream()
+                .filter(id -> !id.equals(entry.accountId()))
                 .toList();
-        tell(written.organisation(), others, new NewNotification(kind, argument, "/console/security.xhtml"));
-    }
-
-    private void tell(OrganisationId organisation, List<String> people, NewNotification news) {
-        databases.of(organisation, session -> {
-            people.forEach(id -> notifications.tell(session, id, news));
-            return true;
-        });
+        notifying.accounts(organisation, others, event, new NewNotification(kind, argument, "/console/security.xhtml"));
     }
 }

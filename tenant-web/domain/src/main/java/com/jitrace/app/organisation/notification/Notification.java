@@ -11,6 +11,7 @@ import jakarta.persistence.Table;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One notification for one account. */
 @Entity
@@ -28,6 +29,7 @@ public class Notification {
     private long seenAt;
     private int toMail = 1;
     private String forRoles = "";
+    private @Nullable String source;
 
     @SuppressWarnings("NullAway.Init")
     protected Notification() {}
@@ -70,6 +72,12 @@ public class Notification {
 
     void seen(long now) {
         seenAt = now;
+    }
+
+    /** @param event the hash of the event that it was made from */
+    Notification from(String event) {
+        source = event;
+        return this;
     }
 
     String accountId() {

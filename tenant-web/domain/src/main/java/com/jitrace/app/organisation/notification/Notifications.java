@@ -1,17 +1,15 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
-import java.util.Set;
 import org.hibernate.Session;
 
-/** Creates and reads notifications; they are written in the transaction of the event. */
+/** Reads the signed-in user's notifications. */
 @ApplicationScoped
 public class Notifications {
     private static final int ROWS_MAX = 50;
@@ -25,16 +23,6 @@ public class Notifications {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
-    }
-
-    /** Notifies an account of the organisation in whose database the session works. */
-    public void tell(Session session, String accountId, NewNotification news) {
-        session.persist(new Notification(accountId, news, clock.millis()));
-    }
-
-    /** Notifies the account's colleagues with one of these roles by mail only, about something that their pages show anyway. */
-    public void mailColleagues(Session session, String accountId, Set<Role> roles, NewNotification news) {
-        session.persist(new Notification(accountId, news, clock.millis()).forColleagues(roles));
     }
 
     /** The signed-in user's unseen notifications, newest first; at most 50. */

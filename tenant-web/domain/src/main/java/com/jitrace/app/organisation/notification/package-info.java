@@ -1,6 +1,6 @@
 /** Notifies users about the results of their actions until they have seen the message.
  *
- * <p>outbox, job, approval → <b>notification</b> → console
+ * <p>event → subscriber → <b>notification</b> → console
  */
 @NullMarked
 package com.jitrace.app.organisation.notification;

@@ -4,18 +4,16 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
-import jakarta.transaction.Status;
-import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
-import org.hibernate.SessionFactory;
 
 /**
  * The only access to the databases. Every call names its database and is one transaction. A second database in the same transaction is refused,
@@ -27,7 +25,6 @@ import org.hibernate.SessionFactory;
 @ApplicationScoped
 public class Databases {
     private static final Logger LOG = Logger.getLogger(Databases.class.getName());
-    private static final int TRANSACTION_SECONDS_MAX = 120;
     private static final int REPETITIONS_MAX = 15;
     private static final int PAUSE_MILLIS_MAX = 40;
 
@@ -46,12 +43,15 @@ public class Databases {
     @Inject
     private RandomGenerator chance;
 
-    /** Actions for the end of this thread's open transaction. */
-    private final ThreadLocal<List<Runnable>> waiting = new ThreadLocal<>();
+    private final ThreadLocal<Transaction> working = new ThreadLocal<>();
+    private final ThreadLocal<LateCommit> lateCommits = new ThreadLocal<>();
 
     /** Runs the work in the organisation's own database; commits when it returns and rolls back when it throws. */
     public <T> T of(OrganisationId organisation, Function<Session, T> work) {
-        return within(organisations, organisation.databaseName(), work);
+        return within(organisations, organisation.databaseName(), session -> {
+            Objects.requireNonNull(working.get()).belongsTo(organisation);
+            return work.apply(session);
+        });
     }
 
     /** Runs the work in the control database; commits when it returns and rolls back when it throws. */
@@ -59,26 +59,52 @@ public class Databases {
         return within(control, Provisioning.CONTROL_DATABASE, work);
     }
 
+    /** The organisation in whose database this thread's open transaction works. */
+    public OrganisationId workingFor() {
+        return Optional.ofNullable(working.get())
+                .flatMap(Transaction::organisation)
+                .orElseThrow(
+                        () -> new IllegalStateException("no organisation's transaction is at work on this thread"));
+    }
+
     /** Registers an action that runs on the same thread after the commit of the open transaction, and never after a rollback. */
     public void afterCommit(Runnable action) {
-        List<Runnable> actions = waiting.get();
-        if (actions == null) {
+        Transaction open = working.get();
+        if (open == null) {
             throw new IllegalStateException("no transaction is at work on this thread");
         }
-        actions.add(action);
+        open.afterCommit(action);
+    }
+
+    /**
+     * From now on, this thread's last change of the organisation's database waits for {@link LateCommit#commit}. The caller must close the result.
+     *
+     * @param marker written once into that database if a change has to be committed earlier
+     */
+    public LateCommit commitLate(OrganisationId organisation, Consumer<Session> marker) {
+        LateCommit late = new LateCommit(this, organisation, marker);
+        lateCommits.set(late);
+        return late;
+    }
+
+    void endLateCommit() {
+        lateCommits.remove();
     }
 
     private <T> T within(EntityManagerFactory unit, String database, Function<Session, T> work) {
+        LateCommit late = lateCommits.get();
+        if (late != null) {
+            late.commitEarly();
+        }
         long started = System.nanoTime();
         int repetitions = 0;
         while (true) {
-            List<Runnable> actions = new ArrayList<>();
-            T result;
+            Attempt<T> attempt;
             try {
-                result = once(unit, database, work, actions);
+                attempt = attempt(Transaction.begin(transaction, unit, database), database, work);
             } catch (RuntimeException e) {
-                boolean late = System.nanoTime() - started > REPEATED_WITHIN.toNanos();
-                if (late || repetitions == REPETITIONS_MAX || !LostRace.isIn(e)) {
+                boolean tooLate = System.nanoTime() - started > REPEATED_WITHIN.toNanos();
+                if (tooLate || repetitions == REPETITIONS_MAX || !LostRace.isIn(e)) {
                     throw e;
                 }
                 repetitions++;
@@ -86,8 +112,16 @@ public class Databases {
                 pause(repetitions, e);
                 continue;
             }
-            actions.forEach(Runnable::run);
-            return result;
+            switch (attempt) {
+                case Committed<T>(T result, Transaction committed) -> {
+                    committed.runActionsAfterCommit();
+                    return result;
+                }
+                case Held<T>(T result) -> {
+                    return result;
+                }
+                case NeedsMarker<T>(LateCommit unmarked) -> unmarked.mark();
+            }
         }
     }
 
@@ -101,56 +135,38 @@ public class Databases {
         }
     }
 
-    /** One attempt; adds what waits for the commit to the actions. */
-    private <T> T once(EntityManagerFactory unit, String database, Function<Session, T> work, List<Runnable> actions) {
+    private sealed interface Attempt<T> {}
+
+    private record Committed<T>(T result, Transaction transaction) implements Attempt<T> {}
+
+    private record Held<T>(T result) implements Attempt<T> {}
+
+    /** The work changed another database and was rolled back, because the marker must be committed first. */
+    private record NeedsMarker<T>(LateCommit late) implements Attempt<T> {}
+
+    private <T> Attempt<T> attempt(Transaction open, String database, Function<Session, T> work) {
+        boolean held = false;
+        working.set(open);
         try {
-            if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
-                throw new IllegalStateException("one database per transaction: another one is at work on this thread, "
-                        + database + " must wait");
+            T result = work.apply(open.session());
+            open.session().flush();
+            LateCommit late = lateCommits.get();
+            if (late != null && open.hasChanges()) {
+                if (late.holdsChangesOf(database)) {
+                    late.hold(open);
+                    held = true;
+                    return new Held<>(result);
+                } else if (!late.isMarked()) {
+                    return new NeedsMarker<>(late);
+                }
             }
-            transaction.setTransactionTimeout(TRANSACTION_SECONDS_MAX);
-            transaction.begin();
-        } catch (Exception e) {
-            throw asUnchecked(e);
-        }
-        waiting.set(actions);
-        try (Session session = unit.unwrap(SessionFactory.class)
-                .withOptions()
-                .tenantIdentifier((Object) database)
-                .openSession()) {
-            return finish(session, work);
-        } catch (Exception e) {
-            throw asUnchecked(e);
+            open.commit();
+            return new Committed<>(result, open);
         } finally {
-            waiting.remove();
-            rollBack();
-        }
-    }
-
-    /** Ends the transaction before the session is closed, because both use the same connection. */
-    private <T> T finish(Session session, Function<Session, T> work) throws Exception {
-        try {
-            T result = work.apply(session);
-            session.flush();
-            transaction.commit();
-            return result;
-        } finally {
-            rollBack();
-        }
-    }
-
-    /** Does nothing when the transaction has ended. */
-    private void rollBack() {
-        try {
-            if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
-                transaction.rollback();
+            working.remove();
+            if (!held) {
+                open.close();
             }
-        } catch (SystemException e) {
-            throw new IllegalStateException("the transaction could not be rolled back", e);
         }
-    }
-
-    private static RuntimeException asUnchecked(Exception e) {
-        return e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
     }
 }

@@ -117,6 +117,7 @@ public final class Sql {
     }
 
     public void execute(Session session) {
+        Transaction.noteChange(session);
         session.doWork(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(text)) {
                 bind(statement).executeUpdate();

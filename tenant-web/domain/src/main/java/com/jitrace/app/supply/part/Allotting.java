@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +42,7 @@ public class Allotting {
     private final UnitOfWork unitOfWork;
     private final Catalogue catalogue;
     private final QuotaReservation reserving;
-    private final Customers customers;
+    private final Events events;
     private final Allotments allotments;
 
     @Inject
@@ -49,12 +50,12 @@ public class Allotting {
             UnitOfWork unitOfWork,
             Catalogue catalogue,
             QuotaReservation reserving,
-            Customers customers,
+            Events events,
             Allotments allotments) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.reserving = reserving;
-        this.customers = customers;
+        this.events = events;
         this.allotments = allotments;
     }
 
@@ -64,18 +65,14 @@ public class Allotting {
             return new NotGranted("part.allot-count", String.format("%,d", CODES_MAX));
         }
         SignedIn who = unitOfWork.user();
-        Outcome outcome = unitOfWork.inDatabaseOf(who.organisation(), session -> {
+        return unitOfWork.inOwnDatabase(session -> {
             reserving.alone(session);
-            return grant(session, who, new Wish(party, product, codes));
+            Outcome outcome = grant(session, who, new Wish(party, product, codes));
+            if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
+                events.publish(session, new CodesGranted(unitOfWork.newId(), party, product, codes));
+            }
+            return outcome;
         });
-        if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
-            customers.tellSupplier(
-                    party,
-                    "part.granted",
-                    catalogue.find(who.organisation(), product).orElseThrow().name(),
-                    "/console/supplies.xhtml");
-        }
-        return outcome;
     }
 
     private record Wish(String party, String product, long codes) {}

@@ -1,19 +1,14 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.hibernate.Session;
 
@@ -29,21 +24,15 @@ public class Customers {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final Accounts accounts;
-    private final Notifications notifications;
+
     private final CurrentUser user;
 
     @Inject
-    Customers(
-            Databases databases,
-            Organisations organisations,
-            Accounts accounts,
-            Notifications notifications,
-            CurrentUser user) {
+    Customers(Databases databases, Organisations organisations, CurrentUser user) {
+
         this.databases = databases;
         this.organisations = organisations;
-        this.accounts = accounts;
-        this.notifications = notifications;
+
         this.user = user;
     }
 
@@ -59,22 +48,5 @@ public class Customers {
                         organisations.brandParty(party.tenant())))
                 .flatMap(customer -> databases.of(customer.id(), session -> work.apply(session, customer)).stream())
                 .toList();
-    }
-
-    /** Notifies the people of one of the signed-in manufacturer's suppliers. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public void tellSupplier(String party, String kind, String about, String link) {
-        SignedIn who = user.required();
-        NewNotification news = new NewNotification(kind, who.organisationName() + " · " + about, link);
-        organisations
-                .partyById(party)
-                .filter(found -> found.tenant().equals(who.organisation()))
-                .ifPresent(supplier -> {
-                    List<String> people = accounts.having(supplier.organisation(), Set.of(Role.SUPPLIER));
-                    databases.of(supplier.organisation(), session -> {
-                        people.forEach(account -> notifications.tell(session, account, news));
-                        return true;
-                    });
-                });
     }
 }

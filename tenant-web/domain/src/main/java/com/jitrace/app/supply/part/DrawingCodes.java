@@ -10,8 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -76,7 +75,7 @@ public class DrawingCodes {
     private Accounts accounts;
 
     @Inject
-    private Notifications notices;
+    private Events events;
 
     @Inject
     private SecurityLog log;
@@ -135,10 +134,9 @@ public class DrawingCodes {
                         not.code().equals("order.licence") ? "part.draw-licence" : not.code(), not.argument());
             }
             session.persist(new Draw(ref, allotment.get().id(), count, who.accountId(), clock.millis()));
-            notices.tell(
+            events.publish(
                     session,
-                    granter.get().accountId(),
-                    new NewNotification("part.drawn", who.organisationName() + " " + ref, "/console/parts.xhtml"));
+                    new CodesDrawn(ref, who.organisationName(), granter.get().accountId()));
             return new Drawn(ref);
         });
     }

@@ -1,18 +1,16 @@
 package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.part.Customers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -25,7 +23,6 @@ import org.hibernate.Session;
 public class OrderingParts {
     public static final int NUMBER_CHARACTERS_MAX = 40;
     private static final int AHEAD_YEARS_MAX = 10;
-    private static final String SUPPLIERS_PAGE = "/console/deliveries.xhtml";
 
     /** The result of a change. */
     public enum Outcome {
@@ -38,20 +35,15 @@ public class OrderingParts {
         NOT_OPEN
     }
 
-    private final Databases databases;
+    private final UnitOfWork work;
     private final Customers customers;
-    private final Notifications notifications;
-    private final CurrentUser user;
-    private final Clock clock;
+    private final Events events;
 
     @Inject
-    OrderingParts(
-            Databases databases, Customers customers, Notifications notifications, CurrentUser user, Clock clock) {
-        this.databases = databases;
+    OrderingParts(UnitOfWork work, Customers customers, Events events) {
+        this.work = work;
         this.customers = customers;
-        this.notifications = notifications;
-        this.user = user;
-        this.clock = clock;
+        this.events = events;
     }
 
     /** Orders from a supplier to which codes of the part number are granted, and tells it. */
@@ -63,8 +55,8 @@ public class OrderingParts {
         } else if (!isAhead(due)) {
             return Outcome.DAY;
         }
-        SignedIn who = user.required();
-        return told(key, "part.ordered", databases.of(who.organisation(), session -> {
+        SignedIn who = work.user();
+        return work.inOwnDatabase(session -> {
             if (Sql.of(
                             "SELECT id FROM part_allotment WHERE party_id = ? AND product_id = ? FOR UPDATE",
                             Sql.ascii(key.party()),
@@ -85,20 +77,25 @@ public class OrderingParts {
                                     pieces,
                                     due.toEpochDay(),
                                     who.accountId(),
-                                    clock.millis()))
+                                    work.now()))
                     .execute(session);
+            events.publish(
+                    session,
+                    new PartOrderPlaced(
+                            work.newId(), key.party(), key.product(), key.number(), pieces, due.toString()));
             return Outcome.DONE;
-        }));
+        });
     }
 
     /** Cancels what is not delivered yet. */
     public Outcome cancel(PartOrder.Key key) {
-        return told(
-                key,
-                "part.order-cancelled",
-                databases.of(
-                        user.required().organisation(),
-                        session -> change(session, key, Sql.of("cancelled_at = ?", clock.millis()))));
+        return work.inOwnDatabase(session -> {
+            Outcome outcome = change(session, key, Sql.of("cancelled_at = ?", work.now()));
+            if (outcome == Outcome.DONE) {
+                events.publish(session, new PartOrderCancelled(work.newId(), key.party(), key.product(), key.number()));
+            }
+            return outcome;
+        });
     }
 
     /** The supplier's answer. The due day stays as it was ordered. */
@@ -107,20 +104,20 @@ public class OrderingParts {
         if (!isAhead(day)) {
             return Outcome.DAY;
         }
-        String subject = user.required().organisationName() + " · " + key.number() + " · " + day;
+        String supplierName = work.user().organisationName();
         return customers
                 .<Outcome>each((session, customer) -> {
                     if (!customer.party().equals(key.party())
                             || change(session, key, Sql.of("promised_day = ?", day.toEpochDay())) != Outcome.DONE) {
                         return List.of();
                     }
-                    NewNotification news = new NewNotification(
-                            find(session, key).orElseThrow().isPromisedLate() ? "part.promised-late" : "part.promised",
-                            subject,
-                            "/console/suppliers.xhtml");
+                    boolean late = find(session, key).orElseThrow().isPromisedLate();
                     Sql.of("SELECT ordered_by FROM part_order WHERE ?", key.condition())
                             .texts(session)
-                            .forEach(account -> notifications.tell(session, account, news));
+                            .forEach(account -> events.publish(
+                                    session,
+                                    new PartOrderPromised(
+                                            work.newId(), supplierName, key.number(), day.toString(), late, account)));
                     return List.of(Outcome.DONE);
                 })
                 .stream()
@@ -131,21 +128,17 @@ public class OrderingParts {
     /** The manufacturer's orders, late ones first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<PartOrder> placed() {
-        return databases.of(
-                user.required().organisation(),
-                session -> PartOrder.list(session, Sql.of("s.name"), Sql.of("TRUE"), today()));
+        return work.inOwnDatabase(session -> PartOrder.list(session, Sql.of("s.name"), Sql.of("TRUE"), today()));
     }
 
     /** The number of orders that are late. */
     public long late() {
-        return databases
-                .of(
-                        user.required().organisation(),
-                        session -> PartOrder.list(
-                                session,
-                                Sql.of("s.name"),
-                                Sql.of("o.filled = 0 AND o.due_day < ?", today().toEpochDay()),
-                                today()))
+        return work
+                .inOwnDatabase(session -> PartOrder.list(
+                        session,
+                        Sql.of("s.name"),
+                        Sql.of("o.filled = 0 AND o.due_day < ?", today().toEpochDay()),
+                        today()))
                 .stream()
                 .filter(PartOrder::isOpen)
                 .count();
@@ -176,19 +169,12 @@ public class OrderingParts {
                 .findFirst();
     }
 
-    private Outcome told(PartOrder.Key key, String kind, Outcome outcome) {
-        if (outcome == Outcome.DONE) {
-            customers.tellSupplier(key.party(), kind, key.number(), SUPPLIERS_PAGE);
-        }
-        return outcome;
-    }
-
     /** Yesterday counts too, because it is still today west of Greenwich. */
     private boolean isAhead(LocalDate day) {
         return !day.isBefore(today().minusDays(1)) && day.isBefore(today().plusYears(AHEAD_YEARS_MAX));
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        return LocalDate.ofInstant(Instant.ofEpochMilli(work.now()), ZoneOffset.UTC);
     }
 }

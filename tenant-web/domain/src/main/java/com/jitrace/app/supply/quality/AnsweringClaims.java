@@ -4,8 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,14 +28,14 @@ public class AnsweringClaims {
     }
 
     private final Customers customers;
-    private final Notifications notifications;
+    private final Events events;
     private final CurrentUser user;
     private final Clock clock;
 
     @Inject
-    AnsweringClaims(Customers customers, Notifications notifications, CurrentUser user, Clock clock) {
+    AnsweringClaims(Customers customers, Events events, CurrentUser user, Clock clock) {
         this.customers = customers;
-        this.notifications = notifications;
+        this.events = events;
         this.user = user;
         this.clock = clock;
     }
@@ -85,14 +84,14 @@ public class AnsweringClaims {
                                     clock.millis(),
                                     own(customer, id))
                             .execute(session);
-                    notifications.tell(
+                    events.publish(
                             session,
-                            open.getFirst().getKey(),
-                            new NewNotification(
-                                    "quality.answered",
+                            new ClaimAnswered(
+                                    id,
+                                    open.getFirst().getValue(),
                                     who.organisationName(),
-                                    "/console/qualitynotice.xhtml?id="
-                                            + open.getFirst().getValue()));
+                                    accepted,
+                                    open.getFirst().getKey()));
                     return List.of(Outcome.ANSWERED);
                 })
                 .stream()

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -24,7 +25,7 @@ import org.hibernate.Session;
 
 /**
  * Creates quality notices. A supplier reports goods that it made or shipped to the manufacturers to which they belong; a manufacturer reports goods
- * that it may see, for its own handling. The notice is stored before the answer; {@link TellingLoop} delivers it to the manufacturers.
+ * that it may see, for its own handling. The notice is stored before the answer; {@link CopyingNotices} delivers it to the manufacturers.
  */
 @ApplicationScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -47,7 +48,7 @@ public class GivingNotices {
     private final CurrentUser user;
 
     @Inject
-    private TellingLoop telling;
+    private Events events;
 
     @Inject
     private Clock clock;
@@ -105,9 +106,7 @@ public class GivingNotices {
                     ? keepOwn(session, notice, found.goods())
                     : keepGiven(session, notice.given(), shares, customers);
         });
-        if (!customers.isEmpty()) {
-            telling.wake(who.organisation());
-        }
+
         return new Given(id, found.goods().count());
     }
 
@@ -133,6 +132,8 @@ public class GivingNotices {
                     .id();
             NoticeDelivery one = new NoticeDelivery(newId(), notice.id(), share.getKey(), party);
             session.persist(one);
+            events.publish(
+                    session, new NoticeGiven(one.id(), notice.id(), one.tenant().value()));
             new Register(session).keep(notice, one.id(), share.getValue(), place);
             place += share.getValue().size();
         }

@@ -15,7 +15,6 @@ public class NoticeDelivery {
     private String noticeId;
     private String tenantId;
     private String partyId;
-    private long triedAt;
     private long toldAt;
 
     @SuppressWarnings("NullAway.Init")
@@ -32,10 +31,6 @@ public class NoticeDelivery {
         return id;
     }
 
-    String noticeId() {
-        return noticeId;
-    }
-
     OrganisationId tenant() {
         return new OrganisationId(tenantId);
     }
@@ -48,10 +43,6 @@ public class NoticeDelivery {
     /** Milliseconds since 1970, UTC; 0 = not delivered yet. */
     long toldAt() {
         return toldAt;
-    }
-
-    void tried(long now) {
-        triedAt = now;
     }
 
     void told(long now) {

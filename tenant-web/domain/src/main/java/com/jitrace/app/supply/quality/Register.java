@@ -95,12 +95,4 @@ record Register(Session session) {
                 .setParameter("notice", notice.id())
                 .list();
     }
-
-    /** Deliveries that are not done yet; those with the oldest attempt first. */
-    List<NoticeDelivery> untold(int rowsMax) {
-        return session.createQuery(
-                        "from NoticeDelivery t where t.toldAt = 0 order by t.triedAt, t.id", NoticeDelivery.class)
-                .setMaxResults(rowsMax)
-                .list();
-    }
 }

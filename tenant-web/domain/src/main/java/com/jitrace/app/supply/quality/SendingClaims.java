@@ -2,9 +2,9 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,14 +40,14 @@ public class SendingClaims {
 
     private final UnitOfWork unitOfWork;
     private final ReadModel model;
-    private final Customers customers;
+    private final Events events;
     private final Clock clock;
 
     @Inject
-    SendingClaims(UnitOfWork unitOfWork, ReadModel model, Customers customers, Clock clock) {
+    SendingClaims(UnitOfWork unitOfWork, ReadModel model, Events events, Clock clock) {
         this.unitOfWork = unitOfWork;
         this.model = model;
-        this.customers = customers;
+        this.events = events;
         this.clock = clock;
     }
 
@@ -61,8 +61,7 @@ public class SendingClaims {
                 .handled(notice)
                 .filter(found -> found.isOpen() && found.fromParty().isEmpty())
                 .map(found -> keep(session, found, due)));
-        sent.ifPresent(claims -> claims.forEach((party, id) ->
-                customers.tellSupplier(party, "quality.claimed", due.toString(), "/console/claim.xhtml?id=" + id)));
+
         return sent.map(claims -> claims.isEmpty() ? Outcome.NO_SUPPLIER : Outcome.SENT)
                 .orElse(Outcome.NOT_OPEN);
     }
@@ -98,6 +97,7 @@ public class SendingClaims {
                                         clock.millis(),
                                         clock.millis()))
                         .execute(session);
+                events.publish(session, new ClaimSent(id, notice.id(), party, due.toString()));
                 claims.put(party, id);
             }
         }

@@ -1,9 +1,8 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -60,7 +59,7 @@ public class OutboxSender {
     private @Nullable Instance<PreSubmitDelivery> found;
 
     @Inject
-    private Notifications notices;
+    private Events events;
 
     @Inject
     private WebNode node;
@@ -82,8 +81,8 @@ public class OutboxSender {
     }
 
     /** For tests without a container: sets what is injected otherwise. */
-    OutboxSender with(Notifications theirNotices, WebNode theirNode) {
-        notices = theirNotices;
+    OutboxSender with(Events theirEvents, WebNode theirNode) {
+        events = theirEvents;
         node = theirNode;
         ready();
         return this;
@@ -223,16 +222,12 @@ public class OutboxSender {
         return false;
     }
 
-    /** Marks the row refused and notifies the account that took the decision, in one transaction. */
+    /** Marks the row refused and publishes that, in one transaction. */
     private void refuse(OrganisationId organisation, OutboxRow row, Refusal refusal) {
         change(organisation, row, (session, stored) -> {
             stored.refused(refusal, clock.millis());
-            if (!stored.createdBy().isEmpty()) {
-                notices.tell(
-                        session,
-                        stored.createdBy(),
-                        new NewNotification("refused", stored.subject(), "/console/home.xhtml"));
-            }
+            events.publish(
+                    session, new SubmissionRefused(stored.id(), stored.subject(), stored.reason(), stored.createdBy()));
         });
     }
 

@@ -12,15 +12,23 @@ import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Declaration;
 import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Evidence;
+import com.jitrace.chain.entry.Governed;
 import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.KeyRevocation;
+import com.jitrace.chain.entry.KeyVeto;
 import com.jitrace.chain.entry.Licence;
 import com.jitrace.chain.entry.Lift;
 import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.NewKey;
+import com.jitrace.chain.entry.OperatorsChange;
 import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Party;
+import com.jitrace.chain.entry.PartyChange;
 import com.jitrace.chain.entry.Product;
 import com.jitrace.chain.entry.Recall;
 import com.jitrace.chain.entry.Recalling;
@@ -28,7 +36,10 @@ import com.jitrace.chain.entry.Revoke;
 import com.jitrace.chain.entry.Scope;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.Stock;
+import com.jitrace.chain.entry.ValidatorChange;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import java.util.ArrayList;
+import java.util.List;
 import org.hibernate.Session;
 
 /** Writes those parts of one certified block that an organisation may see into its read model. */
@@ -46,15 +57,21 @@ final class BlockWriter {
         this.block = block;
     }
 
-    void write() {
+    /** Returns an event for each entry that concerns the organisation. */
+    List<EntryCertified> write() {
+        List<EntryCertified> events = new ArrayList<>();
         for (CertifiedBlock.Batch batch : block.batches()) {
             for (int place = 0; place < batch.statements().size(); place++) {
-                write(batch.statements().get(place), new EntryPosition(block, batch, place));
+                Statement statement = batch.statements().get(place);
+                Journal journal = new Journal(model, session, slice, new EntryPosition(block, batch, place), sums);
+                write(statement, journal);
+                journal.seen().event(statement, journal.line(), slice).ifPresent(events::add);
                 forget();
             }
         }
         sums.write(session, block.time());
         model.cursor(session).moveTo(block.height(), block.time());
+        return events;
     }
 
     /**
@@ -66,53 +83,93 @@ final class BlockWriter {
         session.clear();
     }
 
-    private void write(Statement statement, EntryPosition line) {
-        String author = line.author();
-        if (statement instanceof Party party) {
-            writeParty(party, author);
-        } else if (statement instanceof Licence licence) {
-            writeLicence(licence, author);
-        } else if (statement instanceof Product product) {
-            writeProduct(product, author, line.leaf());
-        } else if (statement instanceof Authorise authorise) {
-            writeAuthorisation(authorise, author);
-        } else if (statement instanceof Revoke revoke) {
-            CertifiedAuthorisation known = session.find(CertifiedAuthorisation.class, revoke.auth());
-            if (known != null) {
-                known.revoke(block.time());
-            }
-        } else if (statement instanceof Issue issue) {
-            writeIssue(issue, line.leaf());
-        } else if (statement instanceof Lot lot) {
-            writeLot(lot, line);
-        } else {
-            writeGoods(statement, line);
+    private void write(Statement statement, Journal journal) {
+        switch (statement) {
+            case Governed governed -> writeGoverned(governed, journal);
+            case Declaration declaration -> writeDeclaration(declaration, journal);
+            case Movement movement ->
+                new MovementWriter(journal, new CorrectionWriter(model, session, journal)).write(movement);
+            case Packing packing -> new PackingWriter(journal, session).write(packing);
+            case Building building -> new BuildingWriter(model, session, slice, journal).write(building);
+            case Stock stock -> new StockWriter(session, slice, journal).write(stock);
+            case Ownership ownership -> new OwnershipWriter(journal).write(ownership);
+            case Recalling recalling -> writeRecalling(recalling, journal);
+            case Evidence evidence -> readFromTheChainOnly();
         }
     }
 
-    private void writeGoods(Statement statement, EntryPosition line) {
-        Journal journal = new Journal(model, session, slice, line, sums);
-        if (statement instanceof Movement movement) {
-            new MovementWriter(journal, new CorrectionWriter(model, session, journal)).write(movement);
-        } else if (statement instanceof Packing packing) {
-            new PackingWriter(journal, session).write(packing);
-        } else if (statement instanceof Building building) {
-            new BuildingWriter(model, session, slice, journal).write(building);
-        } else if (statement instanceof Ownership ownership) {
-            new OwnershipWriter(journal).write(ownership);
-        } else if (statement instanceof Stock stock) {
-            new StockWriter(session, slice, journal).write(stock);
-        } else if (statement instanceof Recalling && slice.brands().contains(line.author())) {
-            RecallWriter recalls = new RecallWriter(model, session, journal);
-            if (statement instanceof Recall recall) {
-                recalls.write(recall);
-            } else {
-                recalls.write((Lift) statement);
+    private void writeGoverned(Governed governed, Journal journal) {
+        String author = journal.line().author();
+        switch (governed) {
+            case Party party -> {
+                journal.seen().about(party.party());
+                writeParty(party, author);
             }
-        } else if (statement instanceof Recalling recalling && recalling.scope() instanceof Scope.OfUnit scope) {
+            case Licence licence -> {
+                journal.seen().about(licence.licence());
+                journal.seen().addressedTo(licence.brand());
+                writeLicence(licence, author);
+            }
+            case PartyChange change -> readFromTheChainOnly();
+            case NewKey key -> readFromTheChainOnly();
+            case KeyRevocation revocation -> readFromTheChainOnly();
+            case OperatorsChange change -> readFromTheChainOnly();
+            case ValidatorChange change -> readFromTheChainOnly();
+        }
+    }
+
+    private void writeDeclaration(Declaration declaration, Journal journal) {
+        EntryPosition line = journal.line();
+        SeenOfEntry seen = journal.seen();
+        switch (declaration) {
+            case Product product -> {
+                seen.about(product.product());
+                writeProduct(product, line.author(), line.leaf());
+            }
+            case Lot lot -> {
+                seen.about(lot.lot());
+                writeLot(lot, line);
+            }
+            case Authorise authorise -> {
+                seen.about(authorise.auth());
+                seen.addressedTo(authorise.to());
+                writeAuthorisation(authorise, line.author());
+            }
+            case Revoke revoke -> writeRevocation(revoke, seen);
+            case Issue issue -> {
+                seen.about(issue.batch());
+                seen.addressedTo(issue.brand());
+                writeIssue(issue, line.leaf());
+            }
+            case KeyVeto veto -> readFromTheChainOnly();
+        }
+    }
+
+    private static void readFromTheChainOnly() {
+        // keys, operators, validators and evidence have no table in the read model
+    }
+
+    private void writeRevocation(Revoke revoke, SeenOfEntry seen) {
+        CertifiedAuthorisation known = session.find(CertifiedAuthorisation.class, revoke.auth());
+        if (known != null) {
+            known.revoke(block.time());
+            seen.concerned();
+            seen.about(revoke.auth());
+        }
+    }
+
+    private void writeRecalling(Recalling recalling, Journal journal) {
+        if (slice.brands().contains(journal.line().author())) {
+            journal.seen().concerned();
+            RecallWriter recalls = new RecallWriter(model, session, journal);
+            switch (recalling) {
+                case Recall recall -> recalls.write(recall);
+                case Lift lift -> recalls.write(lift);
+            }
+        } else if (recalling.scope() instanceof Scope.OfUnit scope) {
             journal.units()
                     .find(scope.unit())
-                    .ifPresent(unit -> journal.unit(Journal.Step.of(statement.type(), Details.none()), unit));
+                    .ifPresent(unit -> journal.unit(Journal.Step.of(recalling.type(), Details.none()), unit));
         }
     }
 

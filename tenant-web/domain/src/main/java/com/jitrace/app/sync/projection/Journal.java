@@ -48,6 +48,7 @@ final class Journal {
     private final Units units;
     private final SumWriter sums;
     private final Map<String, Optional<RecallFlag>> warnings = new HashMap<>();
+    private final SeenOfEntry seen = new SeenOfEntry();
     private int part;
     private int flags;
 
@@ -62,6 +63,10 @@ final class Journal {
 
     EntryPosition line() {
         return line;
+    }
+
+    SeenOfEntry seen() {
+        return seen;
     }
 
     Units units() {
@@ -90,6 +95,7 @@ final class Journal {
                     if (all || slice.holds(run.state())) {
                         ItemEvent event = event(step, via, ref, run);
                         session.persist(event);
+                        seen.items(ref, run);
                         sums.changed(ref, run, after.apply(run.state()), event.happenedAt());
                     }
                 }
@@ -144,5 +150,6 @@ final class Journal {
                 new UnitEvent(new UnitEvent.Id(line.leaf(), unit.id()), step.act(), line.author(), step.to(), unit)
                         .of(line.entry(), line.time()));
         unit.touched(line.leaf());
+        seen.about(unit.id());
     }
 }

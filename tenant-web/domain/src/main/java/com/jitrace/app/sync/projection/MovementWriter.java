@@ -31,6 +31,7 @@ final class MovementWriter {
 
     void write(Movement movement) {
         String to = movement instanceof Ship ship ? ship.to() : "";
+        journal.seen().addressedTo(to);
         Journal.Step step = new Journal.Step(movement.type(), to, "", movement.details());
         if (movement.goods() instanceof Goods.OfUnit goods) {
             PackedUnit unit = journal.units().find(goods.unit()).orElseThrow();
@@ -73,32 +74,30 @@ final class MovementWriter {
     /** The state after a movement. The validators have checked it already. A movement that names a packed item takes it out of its unit. */
     private ItemState after(Movement movement, Journal.Step step, ItemState state) {
         String author = journal.line().author();
-        if (movement instanceof Release release) {
-            return released(state, author, step).withLot(release.lot().orElse(""));
-        } else if (movement instanceof Commission commission) {
-            return released(state, author, step).withLot(commission.lot().orElse(""));
-        } else if (movement instanceof Ship ship) {
-            return state.withStatus(ItemState.RELEASED)
-                    .withCustodian(author)
-                    .withAddressee(ship.to())
-                    .withUnit("");
-        } else if (movement instanceof Receive) {
-            return released(state, author, step).withAddressee("");
-        } else if (movement instanceof Sell) {
-            return state.withStatus(ItemState.SOLD)
-                    .withCustodian(author)
-                    .withRegion(step.region())
-                    .withUnit("");
-        } else if (movement instanceof Return) {
-            return released(state, author, step).withRegion("");
-        } else if (movement instanceof Cancel) {
-            return state.withStatus(ItemState.CANCELLED).withAddressee("").withUnit("");
-        } else if (movement instanceof Destroy) {
-            return state.withStatus(ItemState.DESTROYED).withAddressee("").withUnit("");
-        } else if (movement instanceof Observe) {
-            return state;
-        }
-        throw new IllegalStateException("a movement that the projection does not know: " + movement.type());
+        return switch (movement) {
+            case Release release ->
+                released(state, author, step).withLot(release.lot().orElse(""));
+            case Commission commission ->
+                released(state, author, step).withLot(commission.lot().orElse(""));
+            case Ship ship ->
+                state.withStatus(ItemState.RELEASED)
+                        .withCustodian(author)
+                        .withAddressee(ship.to())
+                        .withUnit("");
+            case Receive receive -> released(state, author, step).withAddressee("");
+            case Sell sell ->
+                state.withStatus(ItemState.SOLD)
+                        .withCustodian(author)
+                        .withRegion(step.region())
+                        .withUnit("");
+            case Return back -> released(state, author, step).withRegion("");
+            case Cancel cancel ->
+                state.withStatus(ItemState.CANCELLED).withAddressee("").withUnit("");
+            case Destroy destroy ->
+                state.withStatus(ItemState.DESTROYED).withAddressee("").withUnit("");
+            case Observe observe -> state;
+            case Correct correct -> throw new IllegalStateException("a correction restores an earlier state");
+        };
     }
 
     private static ItemState released(ItemState state, String author, Journal.Step step) {

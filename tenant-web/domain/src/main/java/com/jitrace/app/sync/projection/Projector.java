@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.Provisioning;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -40,7 +39,7 @@ public class Projector {
     private Provisioning provisioning;
 
     @Inject
-    private Outbox outbox;
+    private BlockProjection projection;
 
     @Inject
     private BackgroundExecutor background;
@@ -163,14 +162,7 @@ public class Projector {
                     List<CertifiedBlock> blocks =
                             chain.blocks(model.cursorToMove(session).height() + 1, BLOCKS_PER_TRANSACTION);
                     Visibility slice = slices.slice(session, parties);
-                    for (CertifiedBlock block : blocks) {
-                        new BlockWriter(model, session, slice, block).write();
-                        List<String> ours = block.batches().stream()
-                                .filter(batch -> parties.own().contains(batch.author()))
-                                .map(CertifiedBlock.Batch::batchId)
-                                .toList();
-                        outbox.markFinal(session, ours, block.height());
-                    }
+                    blocks.forEach(block -> projection.apply(session, slice, block));
                     return blocks.size() == BLOCKS_PER_TRANSACTION;
                 });
             }

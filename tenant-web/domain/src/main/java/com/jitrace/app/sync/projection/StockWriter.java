@@ -43,6 +43,8 @@ final class StockWriter {
         if (!told && !from && !to) {
             return;
         }
+        journal.seen().concerned();
+        journal.seen().about(lot);
         session.persist(new StockEvent(
                 new StockEvent.Id(journal.line().leaf(), lot),
                 step.act(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -140,7 +140,7 @@ class JobsOfTwoNodesTest {
                         APPLICATION.the(JobFolder.class),
                         clock,
                         new SecureRandom())
-                .with(APPLICATION.the(Notifications.class), new WebNode(digit.repeat(32)));
+                .with(APPLICATION.the(Events.class), new WebNode(digit.repeat(32)));
     }
 
     private void order() {

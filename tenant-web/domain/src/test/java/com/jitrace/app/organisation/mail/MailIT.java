@@ -17,10 +17,11 @@ import com.jitrace.app.organisation.account.PasswordLinks;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.notification.MailingNotifications;
 import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -259,12 +261,14 @@ class MailIT {
     }
 
     private static void tell(SignedIn who, String kind, String argument) {
-        APPLICATION.the(Databases.class).of(BRAND.id(), session -> {
-            APPLICATION
-                    .the(Notifications.class)
-                    .tell(session, who.accountId(), new NewNotification(kind, argument, "/console/home.xhtml"));
-            return true;
-        });
+        StoredEvent source = new StoredEvent(1, "test", UUID.randomUUID().toString(), 0, "{}");
+        APPLICATION
+                .the(Notifying.class)
+                .accounts(
+                        BRAND.id(),
+                        List.of(who.accountId()),
+                        source,
+                        new NewNotification(kind, argument, "/console/home.xhtml"));
     }
 
     private Mail last(String address) {
@@ -272,6 +276,7 @@ class MailIT {
     }
 
     private List<Mail> inbox(String address) {
+        APPLICATION.deliverEvents();
         APPLICATION.the(MailingNotifications.class).round(BRAND.id());
         sending.round();
         return server.to(address).stream().map(MailIT::read).toList();

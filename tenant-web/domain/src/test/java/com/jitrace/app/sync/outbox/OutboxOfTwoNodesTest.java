@@ -2,8 +2,8 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -124,7 +124,7 @@ class OutboxOfTwoNodesTest {
 
     private OutboxSender sending(String digit, CountingChain chain) {
         return new OutboxSender(DATABASES, keyring, chain, clock, new SecureRandom())
-                .with(APPLICATION.the(Notifications.class), new WebNode(digit.repeat(32)));
+                .with(APPLICATION.the(Events.class), new WebNode(digit.repeat(32)));
     }
 
     private static void sendAll(OutboxSender node) {

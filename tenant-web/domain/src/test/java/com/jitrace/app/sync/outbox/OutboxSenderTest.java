@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
@@ -106,7 +106,7 @@ class OutboxSenderTest {
                         ? submit.apply((SignedBatch) arguments[0])
                         : method.invoke(chain, arguments));
         new OutboxSender(databases, application.the(Keyring.class), disturbed, application.clock(), new SecureRandom())
-                .with(application.the(Notifications.class), application.the(WebNode.class))
+                .with(application.the(Events.class), application.the(WebNode.class))
                 .round(brand.id());
     }
 

@@ -2,8 +2,11 @@ package com.jitrace.app.web.security;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.idempotency.IdempotencyStore;
-import jakarta.enterprise.inject.Instance;
+import com.jitrace.app.organisation.idempotency.IdempotencyKeys;
+import com.jitrace.app.organisation.idempotency.KeyState;
+import com.jitrace.app.organisation.idempotency.KeyedAttempt;
+import com.jitrace.app.organisation.idempotency.KeyedRequest;
+import com.jitrace.app.organisation.idempotency.StoredAnswer;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -35,12 +38,27 @@ public class Idempotency implements Filter {
     private static final Pattern CODE_LISTS = Pattern.compile(".*/draws/[^/]+/lists");
 
     static final String HEADER = "Idempotency-Key";
-    private final Instance<IdempotencyStore> stores;
+    private static final Problem CONFLICT = new Problem(
+            409, "IDEMPOTENCY_CONFLICT", "Key already used", "This Idempotency-Key was sent with another request.");
+    private static final Refusal IN_PROGRESS = new Refusal(
+            new Problem(
+                    409,
+                    "IDEMPOTENCY_IN_PROGRESS",
+                    "Still working",
+                    "The first request with this key has no answer yet."),
+            Map.of("Retry-After", "1"));
+    private static final Problem INTERRUPTED = new Problem(
+            422,
+            "IDEMPOTENCY_INTERRUPTED",
+            "The first request was interrupted",
+            "The server stopped during the first request with this key, and it may be done. Check whether it is; if not, send it with a new key.");
+
+    private final IdempotencyKeys keys;
     private final CurrentUser currentUser;
 
     @Inject
-    public Idempotency(Instance<IdempotencyStore> stores, CurrentUser currentUser) {
-        this.stores = stores;
+    public Idempotency(IdempotencyKeys keys, CurrentUser currentUser) {
+        this.keys = keys;
         this.currentUser = currentUser;
     }
 
@@ -61,7 +79,7 @@ public class Idempotency implements Filter {
             chain.doFilter(request, response);
             return;
         }
-        if (!key.matches("[\\x21-\\x7e]{1," + IdempotencyStore.KEY_LENGTH_MAX + "}")) {
+        if (!key.matches("[\\x21-\\x7e]{1," + KeyedRequest.KEY_CHARACTERS_MAX + "}")) {
             refuse(
                     request,
                     response,
@@ -72,69 +90,66 @@ public class Idempotency implements Filter {
                             "Send 1 to 100 visible ASCII characters."));
             return;
         }
-        if (stores.isUnsatisfied()) {
-            refuse(request, response, Problem.of(503));
-            return;
-        }
+
         try (RepeatableRequest repeatable = new RepeatableRequest(request)) {
-            once(repeatable, response, chain, who.get(), key);
-        }
-    }
-
-    private void once(
-            RepeatableRequest request, HttpServletResponse response, FilterChain chain, SignedIn who, String key)
-            throws IOException, ServletException {
-        IdempotencyStore.Reservation reservation = stores.get().reserve(who, key, hash(request));
-        if (reservation instanceof IdempotencyStore.Replay replay) {
-            replay(response, replay.answer());
-        } else if (reservation instanceof IdempotencyStore.Conflict) {
-            refuse(
-                    request,
+            once(
+                    repeatable,
                     response,
-                    new Problem(
-                            409,
-                            "IDEMPOTENCY_CONFLICT",
-                            "Key already used",
-                            "This Idempotency-Key was sent with another request."));
-        } else if (reservation instanceof IdempotencyStore.InProgress) {
-            Problem problem = new Problem(
-                    409,
-                    "IDEMPOTENCY_IN_PROGRESS",
-                    "Still working",
-                    "The first request with this key has no answer yet.");
-            Answering.answer(request, response, new Refusal(problem, Map.of("Retry-After", "1")));
-        } else {
-            work(request, response, chain, who, key);
+                    chain,
+                    new KeyedRequest(who.get().organisation(), who.get().accountId(), key, hash(repeatable)));
         }
     }
 
-    private void work(
-            HttpServletRequest request, HttpServletResponse response, FilterChain chain, SignedIn who, String key)
+    private void once(RepeatableRequest request, HttpServletResponse response, FilterChain chain, KeyedRequest keyed)
+            throws IOException, ServletException {
+        switch (keys.open(keyed)) {
+            case KeyState.Unused(KeyedAttempt attempt) -> work(request, response, chain, attempt);
+            case KeyState.Answered(StoredAnswer answer) -> replay(response, answer);
+            case KeyState.Conflict() -> refuse(request, response, CONFLICT);
+            case KeyState.InProgress() -> Answering.answer(request, response, IN_PROGRESS);
+            case KeyState.Interrupted() -> refuse(request, response, INTERRUPTED);
+        }
+    }
+
+    private static void work(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain, KeyedAttempt attempt)
             throws IOException, ServletException {
         RememberedResponse remembered = new RememberedResponse(response);
-        boolean answered = false;
-        try {
+        try (attempt) {
+            request.setAttribute(Running.ATTRIBUTE, new Running(attempt, path(request)));
             chain.doFilter(request, remembered);
-            answered = remembered.getStatus() < 500;
-            if (answered) {
-                stores.get().complete(who, key, withoutSecret(path(request), remembered.answer()));
-            }
-        } finally {
-            if (!answered) {
-                stores.get().release(who, key);
+            new Running(attempt, path(request)).end(remembered.answer());
+        }
+        if (attempt.wasOvertaken()) {
+            response.setHeader("Location", null);
+            Answering.answer(request, response, IN_PROGRESS);
+        } else {
+            remembered.send();
+        }
+    }
+
+    /** A request whose answer is not known yet. */
+    record Running(KeyedAttempt attempt, String path) {
+        static final String ATTRIBUTE = Running.class.getName();
+
+        /** Commits the work with its answer; a server error rolls it back. */
+        void end(StoredAnswer answer) {
+            if (answer.status() < HttpServletResponse.SC_INTERNAL_SERVER_ERROR) {
+                attempt.finish(withoutSecret(path, answer));
+            } else {
+                attempt.abandon();
             }
         }
-        remembered.send();
     }
 
     /** The answer for a repeated request, without the secret of a new key or link. */
-    private static IdempotencyStore.Answer withoutSecret(String path, IdempotencyStore.Answer answer) {
+    private static StoredAnswer withoutSecret(String path, StoredAnswer answer) {
         boolean secret = SECRET_PATHS.matcher(path).matches()
                 || SECRET_FIELDS
                         .matcher(new String(answer.body(), StandardCharsets.UTF_8))
                         .find();
         return secret && answer.status() < HttpServletResponse.SC_BAD_REQUEST
-                ? new IdempotencyStore.Answer(
+                ? new StoredAnswer(
                         answer.status(),
                         answer.location().filter(location -> !location.contains("/links/")),
                         Optional.empty(),
@@ -147,7 +162,7 @@ public class Idempotency implements Filter {
         return request.getRequestURI().replaceFirst("/+$", "");
     }
 
-    private static void replay(HttpServletResponse response, IdempotencyStore.Answer answer) throws IOException {
+    private static void replay(HttpServletResponse response, StoredAnswer answer) throws IOException {
         response.setStatus(answer.status());
         answer.location().ifPresent(location -> response.setHeader("Location", location));
         answer.contentType().ifPresent(response::setContentType);

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.idempotency.IdempotencyStore;
+import com.jitrace.app.organisation.idempotency.StoredAnswer;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;
@@ -21,9 +21,9 @@ final class RememberedResponse extends HttpServletResponseWrapper {
         super(response);
     }
 
-    IdempotencyStore.Answer answer() {
+    StoredAnswer answer() {
         writer.flush();
-        return new IdempotencyStore.Answer(
+        return new StoredAnswer(
                 getStatus(),
                 Optional.ofNullable(getHeader("Location")),
                 Optional.ofNullable(getContentType()),

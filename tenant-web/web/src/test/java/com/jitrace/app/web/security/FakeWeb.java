@@ -1,6 +1,5 @@
 package com.jitrace.app.web.security;
 
-import jakarta.enterprise.inject.Instance;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
@@ -67,13 +66,6 @@ final class FakeWeb {
             case "getCookies" -> cookies.toArray(Cookie[]::new);
             default -> nothing(called.getReturnType());
         });
-    }
-
-    static <T> Instance<T> only(Class<T> type, T bean) {
-        return FakeWeb.<Instance<T>>cast(fake(Instance.class, (proxy, called, arguments) -> switch (called.getName()) {
-            case "get" -> type.cast(bean);
-            default -> nothing(called.getReturnType());
-        }));
     }
 
     @SuppressWarnings("unchecked")

@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A program that calls the product over HTTP. A path is below /api/v1 unless it begins with a slash. Redirects are not followed. */
+/** A program that calls the product over HTTP. A path is below /api/v1 unless it begins with a slash. Redirects are not followed. The events of a request are delivered before its reply is returned. */
 public final class ApiClient {
     /** Has no API key. */
     public static final ApiClient VISITOR = new ApiClient(Map.of());
@@ -109,7 +109,9 @@ public final class ApiClient {
 
     private static Reply send(HttpRequest.Builder request) {
         try {
-            return new Reply(HTTP.send(request.build(), BodyHandlers.ofByteArray()));
+            Reply reply = new Reply(HTTP.send(request.build(), BodyHandlers.ofByteArray()));
+            TestApplication.running().deliverEvents();
+            return reply;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

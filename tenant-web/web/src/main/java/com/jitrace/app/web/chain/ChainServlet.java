@@ -1,4 +1,4 @@
-package com.jitrace.app.web.rest;
+package com.jitrace.app.web.chain;
 
 import com.jitrace.chain.adapter.http.Answer;
 import com.jitrace.chain.adapter.http.ReadInterface;

@@ -7,7 +7,9 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.WorkOrigin;
-import com.jitrace.app.organisation.idempotency.IdempotencyStore;
+import com.jitrace.app.organisation.idempotency.IdempotencyKeys;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -19,14 +21,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class IdempotencyTest {
-    private final MemoryIdempotencyStore store = new MemoryIdempotencyStore();
+class IdempotencyIT {
     private final CurrentUser anne = new CurrentUser() {};
-    private final Idempotency filter = new Idempotency(FakeWeb.only(IdempotencyStore.class, store), anne);
+    private final Idempotency filter = new Idempotency(TestApplication.running().the(IdempotencyKeys.class), anne);
     private final AtomicInteger worked = new AtomicInteger();
     private final FilterChain work = (request, response) -> {
         String body = new String(request.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -36,9 +38,14 @@ class IdempotencyTest {
         answer.getOutputStream().write(("did " + body).getBytes(StandardCharsets.UTF_8));
     };
 
-    IdempotencyTest() {
+    IdempotencyIT() {
         anne.actAs(
-                new SignedIn("a".repeat(32), "b".repeat(32), "Anne", "A brand", Set.of(Role.BRAND_USER)),
+                new SignedIn(
+                        UUID.randomUUID().toString().replace("-", ""),
+                        TestBrand.shared().organisation.id().value(),
+                        "Anne",
+                        "A brand",
+                        Set.of(Role.BRAND_USER)),
                 WorkOrigin.REQUEST);
     }
 

@@ -1,0 +1,86 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Copies a report about a delivery to the other side. A sender's database accepts only reports about goods that it shipped according to its own read model; until then it is tried again. */
+@ApplicationScoped
+class CopyingReports implements Subscriber {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final Events events;
+
+    @Inject
+    CopyingReports(Databases databases, Organisations organisations, ReadModel model, Events events) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.model = model;
+        this.events = events;
+    }
+
+    @Override
+    public String name() {
+        return "delivery-report-copies";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(DeliveryReportChanged.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        String id = event.as(DeliveryReportChanged.class).report();
+        DeliveryReport report = databases
+                .of(organisation, session -> new DeliveryReports(session).find(id))
+                .orElseThrow();
+        // a party without an organisation on this platform can read only the chain
+        Optional<Party> partner = organisations.partyById(report.partner());
+        if (partner.isPresent() && !databases.of(partner.get().organisation(), session -> take(session, report))) {
+            return Result.TRY_LATER;
+        }
+        return Result.DONE;
+    }
+
+    /** Stores the report in the other side's database; call it in a transaction there. */
+    private boolean take(Session session, DeliveryReport report) {
+        Optional<DeliveryReport> known = new DeliveryReports(session).find(report.id());
+        if (known.isPresent()) {
+            known.get().learn(report);
+            return true;
+        }
+        DeliveryReport.Subject subject = report.subject();
+        Pieces.Stretch pieces = subject.pieces();
+        boolean sent = !report.isByUs()
+                && !model.handled(session, pieces.ref(), pieces.span(), Set.of(subject.sender()))
+                        .isEmpty();
+        if (sent) {
+            DeliveryReport copy = report.forSender();
+            copy.learn(report);
+            session.persist(copy);
+            events.publish(
+                    session,
+                    new DeliveryReportReceived(
+                            report.id(),
+                            subject.kind().name(),
+                            subject.receiver(),
+                            pieces.ref(),
+                            pieces.span().first(),
+                            pieces.span().last()));
+        }
+        return sent;
+    }
+}

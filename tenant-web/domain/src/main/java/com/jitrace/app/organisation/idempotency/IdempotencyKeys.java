@@ -1,0 +1,104 @@
+package com.jitrace.app.organisation.idempotency;
+
+import com.jitrace.app.organisation.account.BackgroundExecutor;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * Looks up idempotency keys in the organisation's own database, where they are kept for seven days. A key is not reserved before its work, so a crash
+ * cannot leave it stuck.
+ */
+@ApplicationScoped
+public class IdempotencyKeys {
+    /** A request of several transactions counts as running for this long after the first one. */
+    static final Duration RUNNING_MAX = Duration.ofMinutes(3);
+
+    private static final Logger LOG = Logger.getLogger(IdempotencyKeys.class.getName());
+    private static final Duration KEPT = Duration.ofDays(7);
+    private static final Duration CLEAN_UP_EACH = Duration.ofHours(1);
+
+    private final Databases databases;
+    private final Clock clock;
+    private final BackgroundExecutor background;
+    private final Map<OrganisationId, Long> cleanedUpAt = new ConcurrentHashMap<>();
+
+    /** Request hashes by account and key. It only spares this node work: between nodes the table's primary key decides. */
+    private final Map<List<String>, String> running = new ConcurrentHashMap<>();
+
+    @Inject
+    IdempotencyKeys(Databases databases, Clock clock, BackgroundExecutor background) {
+        this.databases = databases;
+        this.clock = clock;
+        this.background = background;
+    }
+
+    /** The state of the key; for an unused one, an attempt begins on this thread. */
+    public KeyState open(KeyedRequest request) {
+        cleanUpSometimes(request.organisation());
+        List<String> id = List.of(request.accountId(), request.key());
+        String runningHash = running.putIfAbsent(id, request.hash());
+        if (runningHash != null) {
+            return runningHash.equals(request.hash())
+                    ? find(request).orElseGet(KeyState.InProgress::new)
+                    : new KeyState.Conflict();
+        }
+        boolean begun = false;
+        try {
+            Optional<KeyState> known = find(request);
+            begun = known.isEmpty();
+            return known.orElseGet(
+                    () -> new KeyState.Unused(new KeyedAttempt(databases, request, clock, () -> running.remove(id))));
+        } finally {
+            if (!begun) {
+                running.remove(id);
+            }
+        }
+    }
+
+    private Optional<KeyState> find(KeyedRequest request) {
+        return databases
+                .of(request.organisation(), session -> new KeyRows(session).find(request))
+                .map(row -> state(request, row));
+    }
+
+    private KeyState state(KeyedRequest request, KeyRows.Row row) {
+        if (!row.hash().equals(request.hash())) {
+            return new KeyState.Conflict();
+        } else if (row.answer().isPresent()) {
+            return new KeyState.Answered(row.answer().get());
+        }
+        return clock.millis() - row.createdAt() < RUNNING_MAX.toMillis()
+                ? new KeyState.InProgress()
+                : new KeyState.Interrupted();
+    }
+
+    private void cleanUpSometimes(OrganisationId organisation) {
+        long now = clock.millis();
+        Long before = cleanedUpAt.get(organisation);
+        if (before == null || now - before >= CLEAN_UP_EACH.toMillis()) {
+            cleanedUpAt.put(organisation, now);
+            background.execute(() -> cleanUp(organisation));
+        }
+    }
+
+    private void cleanUp(OrganisationId organisation) {
+        try {
+            databases.of(organisation, session -> {
+                new KeyRows(session).deleteOlderThan(clock.millis() - KEPT.toMillis());
+                return true;
+            });
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "old answers of " + organisation + " were not deleted; it is tried again", e);
+        }
+    }
+}

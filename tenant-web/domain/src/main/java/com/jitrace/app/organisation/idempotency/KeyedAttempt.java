@@ -1,0 +1,95 @@
+package com.jitrace.app.organisation.idempotency;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.LateCommit;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.hibernate.Session;
+import org.hibernate.exception.ConstraintViolationException;
+
+/**
+ * The work for a new idempotency key, on one thread. Its change is committed by {@link #finish}, in one transaction with key and answer, so a crash
+ * leaves all three or none. Closing it without an answer rolls the change back and leaves the key free.
+ */
+public final class KeyedAttempt implements AutoCloseable {
+    private static final Logger LOG = Logger.getLogger(KeyedAttempt.class.getName());
+
+    private final Databases databases;
+    private final KeyedRequest request;
+    private final Clock clock;
+    private final Runnable onClose;
+    private final LateCommit commit;
+    private boolean finished;
+    private boolean overtaken;
+
+    KeyedAttempt(Databases databases, KeyedRequest request, Clock clock, Runnable onClose) {
+        this.databases = databases;
+        this.request = request;
+        this.clock = clock;
+        this.onClose = onClose;
+        this.commit = databases.commitLate(request.organisation(), session -> insert(session, Optional.empty()));
+    }
+
+    /** Commits work, key and answer, unless another web node has {@linkplain #wasOvertaken overtaken} this attempt. */
+    public void finish(StoredAnswer answer) {
+        if (overtaken || finished) {
+            return;
+        }
+        try {
+            commit.commit(session -> {
+                if (commit.isMarked()) {
+                    LOG.log(Level.FINE, "the request with the key {0} needed several transactions", request.key());
+                    new KeyRows(session).update(request, answer);
+                } else {
+                    insert(session, Optional.of(answer));
+                }
+            });
+            finished = true;
+        } catch (ConstraintViolationException e) {
+            if (!overtaken) {
+                throw e;
+            }
+        }
+    }
+
+    /** Commits work and key, for an answer that is known only later; {@link #finish} then adds it. */
+    public void commitWithoutAnswer() {
+        commit.commitEarly();
+    }
+
+    /** Rolls back the change that is not committed yet, because the request has failed. */
+    public void abandon() {
+        commit.close();
+    }
+
+    /** Whether another web node stored the same key first. This attempt has then changed nothing, and its answer must not be sent. */
+    public boolean wasOvertaken() {
+        return overtaken;
+    }
+
+    private void insert(Session session, Optional<StoredAnswer> answer) {
+        try {
+            new KeyRows(session).insert(request, clock.millis(), answer);
+        } catch (ConstraintViolationException e) {
+            overtaken = true;
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            commit.close();
+            if (!finished && commit.isMarked()) {
+                databases.of(request.organisation(), session -> {
+                    new KeyRows(session).deleteUnanswered(request);
+                    return true;
+                });
+            }
+        } finally {
+            onClose.run();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package com.jitrace.app.organisation.tenancy;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a thread's last change of an organisation's database uncommitted, so that the caller can add to that transaction what is known only
+ * afterwards, such as the answer to a request.
+ *
+ * <p>A thread has one transaction at a time. So if the work goes on to a further one, the held change is committed early. The caller's marker is then
+ * written with it, or before the first change of another database. Either all of the work is committed together with what {@link #commit} adds, or the
+ * marker shows that a part of it may be.
+ */
+public final class LateCommit implements AutoCloseable {
+    private final Databases databases;
+    private final OrganisationId organisation;
+    private final Consumer<Session> marker;
+    private @Nullable Transaction held;
+    private boolean marked;
+
+    LateCommit(Databases databases, OrganisationId organisation, Consumer<Session> marker) {
+        this.databases = databases;
+        this.organisation = organisation;
+        this.marker = marker;
+    }
+
+    /** Whether the marker was committed. */
+    public boolean isMarked() {
+        return marked;
+    }
+
+    /** Commits the held change together with this one, or this one alone if none is held. Later transactions commit as usual. */
+    public void commit(Consumer<Session> last) {
+        databases.endLateCommit();
+        if (held == null) {
+            write(last);
+        } else {
+            commitHeld(last).runActionsAfterCommit();
+        }
+    }
+
+    /** Rolls back the held change, if there is one. Later transactions commit as usual. */
+    @Override
+    public void close() {
+        databases.endLateCommit();
+        Transaction left = held;
+        held = null;
+        if (left != null) {
+            left.close();
+        }
+    }
+
+    boolean holdsChangesOf(String database) {
+        return organisation.databaseName().equals(database);
+    }
+
+    void hold(Transaction transaction) {
+        // the work has returned, so what its caller does with entities must not be stored
+        transaction.session().clear();
+        held = transaction;
+    }
+
+    /** Commits the held change with the marker. An action after the commit may make a change that is held and committed in its turn. */
+    public void commitEarly() {
+        while (held != null) {
+            Transaction committed = commitHeld(marked ? session -> {} : marker);
+            marked = true;
+            committed.runActionsAfterCommit();
+        }
+    }
+
+    /** Commits the marker in a transaction of its own. */
+    void mark() {
+        write(marker);
+        if (held != null) {
+            commitHeld(session -> {});
+        }
+        marked = true;
+    }
+
+    private Transaction commitHeld(Consumer<Session> addition) {
+        Transaction transaction = Objects.requireNonNull(held);
+        held = null;
+        try (transaction) {
+            addition.accept(transaction.session());
+            transaction.commit();
+        }
+        return transaction;
+    }
+
+    private void write(Consumer<Session> change) {
+        databases.of(organisation, session -> {
+            change.accept(session);
+            return true;
+        });
+    }
+}

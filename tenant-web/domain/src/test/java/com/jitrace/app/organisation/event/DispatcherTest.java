@@ -1,0 +1,152 @@
+package com.jitrace.app.organisation.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+public class DispatcherTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final OrganisationId BRAND =
+            TestOrganisation.brand(APPLICATION, "Eventful").id();
+
+    public record Happened(String type, String key, String words) implements DomainEvent {}
+
+    private final Databases databases = APPLICATION.the(Databases.class);
+    private final Events events = APPLICATION.the(Events.class);
+    private final EventLog log = APPLICATION.the(EventLog.class);
+    private final String type = "test." + UUID.randomUUID();
+    private final List<String> delivered = new CopyOnWriteArrayList<>();
+
+    @Test
+    void anEventIsDeliveredOnceAndNotAfterARollback() {
+        publish("a", "b", "a");
+        assertThatThrownBy(() -> databases.of(BRAND, session -> {
+                    events.publish(session, new Happened(type, "undone", ""));
+                    throw new IllegalStateException("the fact failed");
+                }))
+                .hasMessage("the fact failed");
+        deliver("1", event -> Subscriber.Result.DONE);
+        deliver("2", event -> Subscriber.Result.DONE);
+        assertThat(delivered).containsExactly("a", "b");
+        assertThat(log.after(BRAND, 0, Set.of(type), 1)
+                        .getFirst()
+                        .as(Happened.class)
+                        .words())
+                .isEqualTo("酒 \"?\" 🍷");
+    }
+
+    @Test
+    void anEventThatCommitsAfterAYoungerOneIsNotSkipped() {
+        databases.of(BRAND, session -> {
+            events.publish(session, new Happened(type, "slow", ""));
+            return CompletableFuture.runAsync(() -> {
+                        publish("fast");
+                        deliver("1", event -> Subscriber.Result.DONE);
+                    })
+                    .thenApply(nothing -> true)
+                    .join();
+        });
+        deliver("1", event -> Subscriber.Result.DONE);
+        assertThat(delivered).containsExactly("fast", "slow");
+    }
+
+    @Test
+    void aFailedEventHoldsUpNoOtherAndIsTriedAgainAfterLongerPauses() {
+        Function<StoredEvent, Subscriber.Result> failing = event -> {
+            if (event.key().equals("bad")) {
+                throw new IllegalStateException("planted");
+            }
+            return Subscriber.Result.DONE;
+        };
+        publish("bad", "good");
+        for (int second = 0; second < 3; second++) {
+            deliver("1", failing);
+            APPLICATION.clock().move(Subscription.PAUSE_MIN);
+        }
+        assertThat(delivered).containsExactly("bad", "good", "bad");
+        deliver("1", event -> Subscriber.Result.DONE);
+        APPLICATION.clock().move(Subscription.PAUSE_MAX);
+        deliver("1", failing);
+        assertThat(delivered).containsExactly("bad", "good", "bad", "bad");
+    }
+
+    @Test
+    void anotherNodeTakesOverWhenTheLeaseOfACrashedOneEnds() {
+        publish("a");
+        assertThatThrownBy(() -> deliver("1", event -> {
+                    throw new VerifyError("the node is gone");
+                }))
+                .hasMessage("the node is gone");
+        deliver("2", event -> Subscriber.Result.DONE);
+        assertThat(delivered).containsExactly("a");
+        APPLICATION.clock().move(Subscription.LEASE.plusSeconds(1));
+        deliver("2", event -> Subscriber.Result.DONE);
+        deliver("1", event -> Subscriber.Result.DONE);
+        assertThat(delivered).containsExactly("a", "a");
+    }
+
+    @Test
+    void oldEventsAreForgotten() {
+        publish("old", "young");
+        log.numberNewEvents(BRAND);
+        databases.of(BRAND, session -> {
+            Sql.of(
+                            "UPDATE domain_event SET happened_at = happened_at - ? WHERE type = ? AND event_key = 'old'",
+                            EventLog.KEPT.toMillis() + 1,
+                            type)
+                    .execute(session);
+            return true;
+        });
+        log.forgetOldEvents(BRAND);
+        assertThat(log.after(BRAND, 0, Set.of(type), 9))
+                .extracting(StoredEvent::key)
+                .containsExactly("young");
+    }
+
+    private void publish(String... keys) {
+        databases.of(BRAND, session -> {
+            List.of(keys).forEach(key -> events.publish(session, new Happened(type, key, "酒 \"?\" 🍷")));
+            return true;
+        });
+    }
+
+    private void deliver(String node, Function<StoredEvent, Subscriber.Result> handling) {
+        log.numberNewEvents(BRAND);
+        new Dispatcher(
+                        databases,
+                        log,
+                        APPLICATION.the(Subscribers.class),
+                        new WebNode(node.repeat(32)),
+                        APPLICATION.clock())
+                .deliver(BRAND, new Recorder(type, delivered, handling));
+    }
+
+    private record Recorder(String name, List<String> delivered, Function<StoredEvent, Result> handling)
+            implements Subscriber {
+        @Override
+        public Set<String> types() {
+            return Set.of(name);
+        }
+
+        @Override
+        public Result handle(OrganisationId organisation, StoredEvent event) {
+            delivered.add(event.key());
+            return handling.apply(event);
+        }
+    }
+}
