@@ -78,6 +78,9 @@ class EventsIT {
         Batch wine = BRAND.released(WINE, 2);
         SHOP.expects(wine.all());
         long start = end(BRAND.admin);
+        // the sender does not know its shipment yet
+        String shipments = "UPDATE rm_event SET ref = '%s' WHERE ref = '%s'";
+        sql(BRAND.organisation, shipments.formatted("AWAY0", wine.ref()));
         SHOP.distributor
                 .post(
                         "receipts",
@@ -86,9 +89,6 @@ class EventsIT {
                                 .and("missing", List.of(wine.code(1)))
                                 .in("DE-HH"))
                 .expect(202);
-        String shipments = "UPDATE rm_event SET ref = '%s' WHERE ref = '%s'";
-        sql(BRAND.organisation, shipments.formatted("AWAY0", wine.ref()));
-        APPLICATION.deliverEvents();
         sql(BRAND.organisation, shipments.formatted(wine.ref(), "AWAY0"));
         String reports = "events?type=delivery.report-received&after=" + start;
         assertThat(BRAND.admin.get(reports).rows("events")).isEmpty();
