@@ -164,6 +164,9 @@ class QualityIT {
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate("UPDATE quality_notice_telling SET told_at = 0"))
                     .isEqualTo(2);
+            assertThat(statement.executeUpdate(
+                            "UPDATE event_cursor SET number = 0 WHERE subscriber = 'quality-notice-copies'"))
+                    .isEqualTo(1);
         }
     }
 
