@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.Map;
 
 /** Common answers of several resources. */
-final class Answers {
+public final class Answers {
     /**
      * One fault.
      *
      * @param sent those of the request's codes that it is about
      */
-    record Fault(String subject, String code, String detail, List<String> sent) {
-        Fault(String subject, String code, String detail) {
+    public record Fault(String subject, String code, String detail, List<String> sent) {
+        public Fault(String subject, String code, String detail) {
             this(subject, code, detail, List.of());
         }
 
-        static Fault of(String subject, String code, Object... arguments) {
+        public static Fault of(String subject, String code, Object... arguments) {
             return new Fault(subject, code, Texts.in(Language.ENGLISH).say(code, arguments));
         }
     }
@@ -37,7 +37,7 @@ final class Answers {
     private Answers() {}
 
     /** 202: recorded and on its way to the chain; Location has the address of its state. */
-    static Response waiting(long submission) {
+    public static Response waiting(long submission) {
         return Response.accepted(JsonFactory.object()
                         .add("submissions", JsonFactory.array().add(submission))
                         .build())
@@ -45,12 +45,12 @@ final class Answers {
                 .build();
     }
 
-    static Response recorded(Recorded recorded) {
+    public static Response recorded(Recorded recorded) {
         return recorded(recorded, Language.ENGLISH, Map.of());
     }
 
     /** @param sent the request's codes by the refusal that they have */
-    static Response recorded(Recorded recorded, Language language, Map<Refusal, List<String>> sent) {
+    public static Response recorded(Recorded recorded, Language language, Map<Refusal, List<String>> sent) {
         if (recorded instanceof Recorded.Waiting waiting) {
             JsonArrayBuilder submissions = JsonFactory.array();
             waiting.outboxIds().forEach(submissions::add);
@@ -83,7 +83,7 @@ final class Answers {
     }
 
     /** 422 with every fault; API clients can rely on the codes, not on the sentences. */
-    static Response refused(String code, String title, List<Fault> faults) {
+    public static Response refused(String code, String title, List<Fault> faults) {
         JsonArrayBuilder errors = JsonFactory.array();
         for (Fault fault : faults) {
             JsonObjectBuilder error = JsonFactory.object()

@@ -6,10 +6,10 @@ import jakarta.json.JsonObject;
 import java.util.Optional;
 
 /** Reads the optional fields "mail" and "language" of a request. */
-final class MailField {
+public final class MailField {
     private MailField() {}
 
-    static Optional<Recipient> of(JsonObject request) {
+    public static Optional<Recipient> of(JsonObject request) {
         return Requests.optionalText(request, "mail")
                 .map(address -> Recipient.read(
                                 address, Language.choose(Requests.optionalText(request, "language"), Optional.empty()))

@@ -13,13 +13,13 @@ import java.util.Collection;
 import java.util.List;
 
 /** What an answer says about the parts of a request that were left out or had to be interpreted. */
-final class Remarks {
-    static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+public final class Remarks {
+    public static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
     private Remarks() {}
 
     /** Names the unknown fields in {@code "ignored"}. They are not refused, so that clients which send them go on working. */
-    static Response ignoring(JsonObject request, Collection<String> known, Response answer) {
+    public static Response ignoring(JsonObject request, Collection<String> known, Response answer) {
         return with(
                 answer,
                 "ignored",
@@ -30,7 +30,7 @@ final class Remarks {
     }
 
     /** Adds a list that is not empty to a successful answer. */
-    static Response with(Response answer, String field, JsonArray list) {
+    public static Response with(Response answer, String field, JsonArray list) {
         if (list.isEmpty() || !(answer.getEntity() instanceof JsonObject body)) {
             return answer;
         }
@@ -41,14 +41,14 @@ final class Remarks {
                 .build();
     }
 
-    static JsonArray notes(List<Sentence> notes) {
+    public static JsonArray notes(List<Sentence> notes) {
         JsonArrayBuilder all = JsonFactory.array();
         notes.forEach(note -> all.add(
                 JsonFactory.object().add("code", note.key()).add("detail", note.in(Texts.in(Language.ENGLISH)))));
         return all.build();
     }
 
-    static Response notImported(String code, Sentence why) {
+    public static Response notImported(String code, Sentence why) {
         return Answers.refused(
                 "NOT_IMPORTED",
                 "Nothing was imported",

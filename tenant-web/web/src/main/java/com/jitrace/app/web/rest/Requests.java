@@ -21,15 +21,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the fields of a JSON request; a missing or invalid field is answered with 400 and its name. */
-final class Requests {
+public final class Requests {
     private Requests() {}
 
-    static String text(JsonObject request, String field) {
+    public static String text(JsonObject request, String field) {
         return optionalText(request, field)
                 .orElseThrow(() -> refuse("FIELD_MISSING", "The field \"" + field + "\" is missing."));
     }
 
-    static Optional<String> optionalText(JsonObject request, String field) {
+    public static Optional<String> optionalText(JsonObject request, String field) {
         JsonValue value = request.get(field);
         if (value == null || value == JsonValue.NULL) {
             return Optional.empty();
@@ -40,11 +40,11 @@ final class Requests {
         throw refuse("FIELD_FORM", "The field \"" + field + "\" must be text.");
     }
 
-    static int whole(JsonObject request, String field) {
+    public static int whole(JsonObject request, String field) {
         return Math.toIntExact(longWhole(request, field, Integer.MAX_VALUE));
     }
 
-    static long longWhole(JsonObject request, String field, long max) {
+    public static long longWhole(JsonObject request, String field, long max) {
         JsonValue value = request.get(field);
         if (value instanceof JsonNumber number && number.isIntegral()) {
             java.math.BigInteger whole = number.bigIntegerValue();
@@ -55,7 +55,7 @@ final class Requests {
         throw refuse("FIELD_FORM", "The field \"" + field + "\" must be a whole number from 0 to " + max + ".");
     }
 
-    static List<String> texts(JsonObject request, String field) {
+    public static List<String> texts(JsonObject request, String field) {
         JsonValue value = request.get(field);
         if (!(value instanceof JsonArray array)) {
             throw refuse("FIELD_FORM", "The field \"" + field + "\" must be a list of texts.");
@@ -71,7 +71,7 @@ final class Requests {
     }
 
     /** Milliseconds since 1970, from such a number or from a written time, which is UTC unless it has an offset. */
-    static long time(JsonObject request, String field, long now) {
+    public static long time(JsonObject request, String field, long now) {
         if (request.get(field) instanceof JsonNumber) {
             return longWhole(request, field, Long.MAX_VALUE);
         }
@@ -83,11 +83,11 @@ final class Requests {
     }
 
     /** That of {@code ?lang=}, else English. Accept-Language does not count, because programs send it unasked. */
-    static Language language(UriInfo address) {
+    public static Language language(UriInfo address) {
         return Language.choose(Optional.ofNullable(address.getQueryParameters().getFirst("lang")), Optional.empty());
     }
 
-    static OrganisationId organisation(String id) {
+    public static OrganisationId organisation(String id) {
         try {
             return new OrganisationId(id);
         } catch (IllegalArgumentException e) {
@@ -96,7 +96,7 @@ final class Requests {
     }
 
     /** {@code {"codes":["…"]}} or {@code {"batch":"7F3KQ","first":0,"last":99}} or {@code {"unit":"id or SSCC"}}. */
-    static Selection selection(JsonObject request) {
+    public static Selection selection(JsonObject request) {
         if (request.containsKey("codes")) {
             return new Selection.Codes(texts(request, "codes"));
         }
@@ -111,7 +111,7 @@ final class Requests {
         return new Selection.Range(text(request, "batch"), whole(request, "first"), whole(request, "last"));
     }
 
-    static Optional<PlaceInput> where(JsonObject request) {
+    public static Optional<PlaceInput> where(JsonObject request) {
         if (!request.containsKey("region")) {
             return Optional.empty();
         }
@@ -130,11 +130,11 @@ final class Requests {
         return where;
     }
 
-    static WebApplicationException refuse(String code, String detail) {
+    public static WebApplicationException refuse(String code, String detail) {
         return new WebApplicationException(RestProblems.response(new Problem(400, code, "Bad request", detail)));
     }
 
-    static WebApplicationException notFound() {
+    public static WebApplicationException notFound() {
         return new WebApplicationException(RestProblems.response(Problem.of(404)));
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Lists that are longer than one answer: {@code ?offset=} asks for later rows, {@code ?limit=} for fewer, and a full answer has a {@code Link} to the
  * next ones (RFC 8288).
  */
-record Slice(int offset, int rowsMax, String next) {
-    static Slice of(String path, @Nullable String offset, @Nullable String limit, int rowsMax) {
+public record Slice(int offset, int rowsMax, String next) {
+    public static Slice of(String path, @Nullable String offset, @Nullable String limit, int rowsMax) {
         int first = offset == null ? 0 : number("offset", offset, 0);
         int rows = rows(limit, rowsMax);
         return new Slice(
@@ -20,7 +20,7 @@ record Slice(int offset, int rowsMax, String next) {
                 "/api/v1/" + path + "?offset=" + (first + rows) + (rows < rowsMax ? "&limit=" + rows : ""));
     }
 
-    static int rows(@Nullable String limit, int rowsMax) {
+    public static int rows(@Nullable String limit, int rowsMax) {
         return limit == null ? rowsMax : Math.min(rowsMax, number("limit", limit, 1));
     }
 
@@ -34,11 +34,11 @@ record Slice(int offset, int rowsMax, String next) {
     }
 
     /** @param from gives the rows from an offset on */
-    <T> List<T> read(IntFunction<List<T>> from) {
+    public <T> List<T> read(IntFunction<List<T>> from) {
         return from.apply(offset).stream().limit(rowsMax).toList();
     }
 
-    Response answer(JsonValue body, int rows) {
+    public Response answer(JsonValue body, int rows) {
         Response.ResponseBuilder answer = Response.ok(body);
         return (rows < rowsMax ? answer : answer.header("Link", "<" + next + ">; rel=\"next\"")).build();
     }

@@ -1,4 +1,4 @@
-/** The REST interface under /api/v1: reads the request, calls one use case, writes the answer.
+/** What all REST resources under /api/v1 share: reading bodies, writing answers, long lists and faults.
  *
  * <p>client → security → <b>rest</b> → use case
  */

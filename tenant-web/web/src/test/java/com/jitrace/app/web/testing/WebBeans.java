@@ -75,9 +75,10 @@ public final class WebBeans implements Extension {
     private static Stream<Class<?>> classesOf(String room) {
         File folder = new File("target/classes/" + (WEB + room).replace('.', '/'));
         return Stream.of(Objects.requireNonNull(folder.list(), folder.toString()))
-                .filter(name -> name.matches("\\w+\\.class"))
                 .sorted()
-                .map(name -> load(room + "." + name.replace(".class", "")));
+                .flatMap(name -> name.matches("\\w+\\.class")
+                        ? Stream.<Class<?>>of(load(room + "." + name.replace(".class", "")))
+                        : name.contains(".") ? Stream.<Class<?>>empty() : classesOf(room + "." + name));
     }
 
     private static Class<?> load(String name) {

@@ -1,0 +1,22 @@
+package com.jitrace.app.web.rest;
+
+import java.nio.file.Files;
+import com.jitrace.app.organisation.job.Jobs;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+
+/** Streams a file without loading it into memory. */
+public final class Downloads {
+    private Downloads() {}
+
+    public static Response stream(Jobs.Readable readable) {
+        StreamingOutput content = out -> Files.copy(readable.file(), out);
+        return Response.ok(content, readable.result().type())
+                .header(
+                        "Content-Disposition",
+                        "attachment; filename=\"" + readable.result().name() + "\"")
+                .header("Cache-Control", "no-store")
+                .header("Digest", "sha-256=" + readable.result().sha256())
+                .build();
+    }
+}

@@ -1,0 +1,48 @@
+package com.jitrace.app.web.rest.catalogue;
+
+import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.security.Problem;
+import com.jitrace.app.web.security.RestProblems;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+
+/** Pictures of the signed-in brand's products. */
+@Path("pictures")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class PicturesResource {
+    private static final int UNSUPPORTED = 415;
+
+    @Inject
+    private Pictures pictures;
+
+    /**
+     * Stores the body, a JPEG, PNG or WebP picture of up to 8 MB. The bytes decide about the format, not the request's Content-Type. The answer has
+     * the SHA-256 by which product data refer to the picture.
+     */
+    @POST
+    @Consumes(MediaType.WILDCARD)
+    public Response take(byte[] upload) {
+        if (pictures.take(upload) instanceof Pictures.Taken taken) {
+            return Response.status(Response.Status.CREATED)
+                    .entity(JsonFactory.object().add("picture", taken.hash()).build())
+                    .build();
+        }
+        return RestProblems.response(new Problem(
+                UNSUPPORTED,
+                "PICTURE",
+                "Not a picture that is taken here",
+                "Send a whole JPEG, PNG or WebP picture of at most " + (Pictures.UPLOAD_BYTES_MAX >> 20)
+                        + " MB and 100 megapixels."));
+    }
+}
