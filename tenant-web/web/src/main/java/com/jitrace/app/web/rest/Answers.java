@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest;
 
+import java.util.Locale;
+import com.jitrace.app.text.Sentence;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
@@ -17,14 +17,14 @@ import java.util.Map;
 
 /** Common answers of several resources. */
 public final class Answers {
-    /**
-     * One fault.
-     *
-     * @param sent those of the request's codes that it is about
-     */
-    public record Fault(String subject, String code, String detail, List<String> sent) {
+    @Schema(description = "One reason why a request was refused")
+    public record Fault(
+            @Schema(description = "The field, row or goods that it is about") String subject,
+            @Schema(description = "Stable, for programs") String code,
+            String detail,
+            @Schema(description = "Those of the request's codes that it is about, as they were sent") Optional<List<String>> codes) {
         public Fault(String subject, String code, String detail) {
-            this(subject, code, detail, List.of());
+            this(subject, code, detail, Optional.empty());
         }
 
         public static Fault of(String subject, String code, Object... arguments) {
@@ -36,37 +36,33 @@ public final class Answers {
 
     private Answers() {}
 
-    /** 202: recorded and on its way to the chain; Location has the address of its state. */
+    /** 202 with {@link Submitted}. */
     public static Response waiting(long submission) {
-        return Response.accepted(JsonFactory.object()
-                        .add("submissions", JsonFactory.array().add(submission))
-                        .build())
+        return accepted(new Submitted(List.of(submission), Optional.empty()), submission);
+    }
+
+    /** 202: recorded and on its way to the chain; Location has the address of the submission's state. */
+    public static Response accepted(Record body, long submission) {
+        return Response.accepted(body)
                 .location(URI.create("/api/v1/submissions/" + submission))
                 .build();
     }
 
+    /** 202 with {@link Submitted}, or 422. */
     public static Response recorded(Recorded recorded) {
         return recorded(recorded, Language.ENGLISH, Map.of());
     }
 
     /** @param sent the request's codes by the refusal that they have */
     public static Response recorded(Recorded recorded, Language language, Map<Refusal, List<String>> sent) {
-        if (recorded instanceof Recorded.Waiting waiting) {
-            JsonArrayBuilder submissions = JsonFactory.array();
-            waiting.outboxIds().forEach(submissions::add);
-            return Response.accepted(JsonFactory.object()
-                            .add("submissions", submissions)
-                            .add("items", waiting.items())
-                            .build())
-                    .location(URI.create(
-                            "/api/v1/submissions/" + waiting.outboxIds().get(0)))
-                    .build();
-        }
-        List<Fault> faults = ((Recorded.NotRecorded) recorded)
-                .refusals().stream()
+        return switch (recorded) {
+            case Recorded.Waiting waiting ->
+                accepted(new Submitted(waiting.outboxIds(), Optional.of(waiting.items())), waiting.outboxIds().getFirst());
+            case Recorded.NotRecorded not ->
+                refused("NOT_RECORDED", "Nothing was recorded", not.refusals().stream()
                         .map(refusal -> fault(refusal, sent.getOrDefault(refusal, List.of()), Texts.in(language)))
-                        .toList();
-        return refused("NOT_RECORDED", "Nothing was recorded", faults);
+                        .toList());
+        };
     }
 
     private static Fault fault(Refusal refusal, List<String> sent, Texts texts) {
@@ -79,31 +75,25 @@ public final class Answers {
                     return texts.say(refusal.code(), name, count, one.other(), one.remedy());
                 })
                 .orElseGet(() -> refusal.sentence(texts));
-        return new Fault(refusal.subject(), refusal.code(), detail, sent);
+        return new Fault(refusal.subject(), refusal.code(), detail, unlessEmpty(sent));
     }
 
     /** 422 with every fault; API clients can rely on the codes, not on the sentences. */
     public static Response refused(String code, String title, List<Fault> faults) {
-        JsonArrayBuilder errors = JsonFactory.array();
-        for (Fault fault : faults) {
-            JsonObjectBuilder error = JsonFactory.object()
-                    .add("subject", fault.subject())
-                    .add("code", fault.code())
-                    .add("detail", fault.detail());
-            errors.add(fault.sent().isEmpty() ? error : error.add("codes", JsonFactory.array(fault.sent())));
-        }
-        String detail = faults.isEmpty() ? title : faults.get(0).detail();
-        JsonObject body = JsonFactory.object()
-                .add("type", "urn:jitrace:problem:" + code.toLowerCase(java.util.Locale.ROOT))
-                .add("title", title)
-                .add("status", UNPROCESSABLE)
-                .add("detail", detail)
-                .add("code", code)
-                .add("errors", errors)
-                .build();
+        String detail = faults.isEmpty() ? title : faults.getFirst().detail();
+        String type = "urn:jitrace:problem:" + code.toLowerCase(Locale.ROOT);
         return Response.status(UNPROCESSABLE)
                 .type(Problem.MEDIA_TYPE)
-                .entity(body.toString())
+                .entity(new ProblemAnswer(type, title, UNPROCESSABLE, detail, code, Optional.of(faults)))
                 .build();
+    }
+
+    public static Response notImported(String code, Sentence why) {
+        return refused("NOT_IMPORTED", "Nothing was imported", List.of(new Fault("", code, why.in(Texts.in(Language.ENGLISH)))));
+    }
+
+    /** For a list that an answer leaves out when it is empty. */
+    public static <T> Optional<List<T>> unlessEmpty(List<T> list) {
+        return list.isEmpty() ? Optional.empty() : Optional.of(list);
     }
 }

@@ -70,16 +70,40 @@ public final class Requests {
         return texts;
     }
 
+    /** A text that only some forms of a request need. */
+    public static String text(Optional<String> value, String field) {
+        return value.orElseThrow(() -> missing(field));
+    }
+
+    /** A number that only some forms of a request need. */
+    public static <N extends Number> N whole(Optional<N> value, String field) {
+        return value.orElseThrow(() -> wrongForm(field, "a whole number from 0 to " + Integer.MAX_VALUE));
+    }
+
+    /** A list that only some forms of a request need. */
+    public static List<String> texts(Optional<List<String>> value, String field) {
+        return value.orElseThrow(() -> wrongForm(field, "a list of texts"));
+    }
+
     /** Milliseconds since 1970, from such a number or from a written time, which is UTC unless it has an offset. */
-    public static long time(JsonObject request, String field, long now) {
-        if (request.get(field) instanceof JsonNumber) {
-            return longWhole(request, field, Long.MAX_VALUE);
+    public static long time(JsonValue value, String field, long now) {
+        if (value instanceof JsonNumber) {
+            return BodyForm.whole(value, field, Long.MAX_VALUE).longValue();
         }
-        List<WrittenTime> meanings = WrittenTime.meanings(text(request, field));
+        List<WrittenTime> meanings = value instanceof JsonString text ? WrittenTime.meanings(text.getString()) : List.of();
         if (meanings.size() != 1) {
-            throw refuse("FIELD_FORM", "The field \"" + field + "\" must be a time like 2026-12-18T14:00:00+01:00.");
+            throw wrongForm(field, "a time like 2026-12-18T14:00:00+01:00");
         }
         return meanings.getFirst().millis(ZoneOffset.UTC, now);
+    }
+
+    public static WebApplicationException missing(String field) {
+        return refuse("FIELD_MISSING", "The field \"" + field + "\" is missing.");
+    }
+
+    /** @param form ends the sentence "The field must be" */
+    public static WebApplicationException wrongForm(String field, String form) {
+        return refuse("FIELD_FORM", "The field \"" + field + "\" must be " + form + ".");
     }
 
     /** That of {@code ?lang=}, else English. Accept-Language does not count, because programs send it unasked. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.rest;
 
-import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -38,7 +37,7 @@ public record Slice(int offset, int rowsMax, String next) {
         return from.apply(offset).stream().limit(rowsMax).toList();
     }
 
-    public Response answer(JsonValue body, int rows) {
+    public Response answer(Object body, int rows) {
         Response.ResponseBuilder answer = Response.ok(body);
         return (rows < rowsMax ? answer : answer.header("Link", "<" + next + ">; rel=\"next\"")).build();
     }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The limit for a request's body in bytes, depending on its path. A larger Content-Length is refused unread; a body without one is cut off by {@link
+ * The limit for a request's body in bytes, depending on its page or its {@link BodyLimit}. A larger Content-Length is refused unread; a body without one is cut off by {@link
  * LimitedBody}.
  */
 final class BodyRule implements Rule {
@@ -14,12 +14,17 @@ final class BodyRule implements Rule {
     /** A video with the form that contains it. */
     static final long MEDIA_FORM_BYTES_MAX = 51L << 20;
 
-    static final long CAPTURE_BYTES_MAX = 4L << 20;
     static final long DEFAULT_BYTES_MAX = 64L << 10;
+
+    private final RestOperations operations;
+
+    BodyRule(RestOperations operations) {
+        this.operations = operations;
+    }
 
     @Override
     public Optional<Refusal> refuse(RequestFacts asked) {
-        long limit = limit(asked.path(), asked.contentType());
+        long limit = limit(asked);
         if (asked.contentLength() > limit) {
             return Optional.of(tooLarge(limit));
         }
@@ -37,23 +42,17 @@ final class BodyRule implements Rule {
                 Map.of("Connection", "close"));
     }
 
-    static long limit(String path, String contentType) {
-        if (path.equals("/api/v1/media")) {
-            return MEDIA_BYTES_MAX;
-        }
-        if (contentType.startsWith("multipart/") && path.equals("/console/product.xhtml")) {
+    long limit(RequestFacts asked) {
+        return operations.find(asked).map(RestOperation::bodyBytesMax).orElseGet(() -> ofPage(asked));
+    }
+
+    private static long ofPage(RequestFacts asked) {
+        String path = asked.path();
+        boolean upload = asked.contentType().startsWith("multipart/");
+        if (upload && path.equals("/console/product.xhtml")) {
             return MEDIA_FORM_BYTES_MAX;
         }
-        if (contentType.startsWith("multipart/") && (path.startsWith("/console/") || path.startsWith("/report/"))) {
-            return UPLOAD_BYTES_MAX;
-        }
-        if (path.equals("/api/v1/partrecords/imports")) {
-            return CAPTURE_BYTES_MAX;
-        }
-        boolean table = contentType.startsWith("text/csv") || contentType.endsWith("spreadsheetml.sheet");
-        if (path.equals("/api/v1/pictures")
-                || path.equals("/api/v1/partfiles")
-                || table && (path.equals("/api/v1/products") || path.equals("/api/v1/imports"))) {
+        if (upload && (path.startsWith("/console/") || path.startsWith("/report/"))) {
             return UPLOAD_BYTES_MAX;
         }
         return path.startsWith("/console/") || path.startsWith("/api/") ? FORM_BYTES_MAX : DEFAULT_BYTES_MAX;

@@ -22,15 +22,14 @@ final class LargeBodies {
     }
 
     /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.Busy}. */
-    Slots.Slot admit(RequestFacts asked, boolean signedIn) {
-        if (!isLarge(asked)) {
+    Slots.Slot admit(RequestFacts asked, long bodyBytesMax, boolean signedIn) {
+        if (!isLarge(asked, bodyBytesMax)) {
             return () -> {};
         }
         return signedIn ? ofCallers.take() : ofVisitors.take();
     }
 
-    private static boolean isLarge(RequestFacts asked) {
-        long limit = BodyRule.limit(asked.path(), asked.contentType());
+    private static boolean isLarge(RequestFacts asked, long limit) {
         // documents and videos go to a file while they come
         if (asked.reads() || limit == BodyRule.MEDIA_BYTES_MAX) {
             return false;

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.security;
 
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.ws.rs.Path;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -51,23 +54,27 @@ public class SecurityFilter implements Filter {
     private final SignInSlots signIns = new SignInSlots();
     private final TrustedProxies proxies;
     private final List<Rule> rules;
+    private final BodyRule bodies;
+    private final KeyScopes keyScopes;
     private final AnswerHeaders answerHeaders;
     private final Sessions sessions;
     private final CurrentUser currentUser;
     private final RandomGenerator chance;
 
     @Inject
-    public SecurityFilter(WebSettings settings, Sessions sessions, CurrentUser currentUser, RandomGenerator chance) {
+    public SecurityFilter(WebSettings settings, Sessions sessions, CurrentUser currentUser, RandomGenerator chance, RestOperations operations) {
+        this.bodies = new BodyRule(operations);
+        this.keyScopes = new KeyScopes(operations);
         HostRule hosts = new HostRule(settings);
         this.proxies = settings.proxies();
-        this.rules = List.of(hosts, new PathRule(), new MethodRule(), new BodyRule(), new OriginRule(hosts));
+        this.rules = List.of(hosts, new PathRule(), new MethodRule(), bodies, new OriginRule(hosts));
         this.answerHeaders = new AnswerHeaders(settings.tls());
         this.sessions = sessions;
         this.currentUser = currentUser;
         this.chance = chance;
     }
 
-    /** Produces the web settings and {@link Sessions} once. */
+    /** Produces the web settings, {@link Sessions} and {@link RestOperations} once. */
     @ApplicationScoped
     static class Settled {
         @Produces
@@ -86,6 +93,15 @@ public class SecurityFilter implements Filter {
         Sessions sessions(WebSettings settings, RandomGenerator chance, Accounts accounts, KeptSessions kept) {
             return new Sessions(settings.tls(), chance, accounts::standing, kept);
         }
+
+        @Produces
+        @jakarta.inject.Singleton
+        RestOperations operations(BeanManager beans) {
+            return new RestOperations(beans.getBeans(Object.class).stream()
+                    .<Class<?>>map(Bean::getBeanClass)
+                    .filter(type -> type.isAnnotationPresent(Path.class))
+                    .distinct());
+        }
     }
 
     @Override
@@ -102,7 +118,7 @@ public class SecurityFilter implements Filter {
         }
         Optional<Refusal> refusal = refusal(asked)
                 .or(() -> stranger(request, asked))
-                .or(() -> KeyScopes.refuse(asked, request.getAttribute(KEY_SCOPES)));
+                .or(() -> keyScopes.refuse(asked, request.getAttribute(KEY_SCOPES)));
         if (refusal.isPresent()) {
             Answering.answer(request, response, refusal.get());
             return;
@@ -115,8 +131,9 @@ public class SecurityFilter implements Filter {
         if (isConsolePage(asked.path()) && turnedAway(request, response, asked)) {
             return;
         }
-        HttpServletRequest limited = new LimitedRequest(request, BodyRule.limit(asked.path(), asked.contentType()));
-        try (Slots.Slot slot = largeBodies.admit(asked, request.getUserPrincipal() != null);
+        long bodyBytesMax = bodies.limit(asked);
+        HttpServletRequest limited = new LimitedRequest(request, bodyBytesMax);
+        try (Slots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
                 Slots.Slot ofSignIn = signIns.admit(asked, limited);
                 Caller.Visit visit = SessionTrust.of(request)
                         .caller(ClientAddress.of(request))

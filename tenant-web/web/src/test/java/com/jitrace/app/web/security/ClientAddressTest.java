@@ -92,7 +92,8 @@ class ClientAddressTest {
                         account -> Optional.empty(),
                         FakeWeb.fake(KeptSessions.class, (proxy, called, arguments) -> Optional.empty())),
                 new CurrentUser() {},
-                new Random(1));
+                new Random(1),
+                FakeWeb.OPERATIONS);
         List<String> seen = new ArrayList<>();
         filter.doFilter(
                 FakeWeb.from(peer, headers),

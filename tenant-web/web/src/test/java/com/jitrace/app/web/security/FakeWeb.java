@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.testing.WebBeans;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests and answers without a container, with only what the security filter needs. */
 final class FakeWeb {
+    static final RestOperations OPERATIONS = new RestOperations(WebBeans.resourcesAndProviders().stream());
+
     private FakeWeb() {}
 
     static HttpServletRequest request(String method, String path, Map<String, String> headers, String body) {

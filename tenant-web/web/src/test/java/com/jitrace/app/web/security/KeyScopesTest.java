@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyScopesTest {
+    private final KeyScopes scopes = new KeyScopes(FakeWeb.OPERATIONS);
+
     @ParameterizedTest
     @CsvSource({
         "GET,/api/v1/products,READ",
@@ -18,6 +20,8 @@ class KeyScopesTest {
         "POST,/api/v1/products,CATALOGUE",
         "POST,/api/v1/batches,CODES",
         "POST,/api/v1/sales,CAPTURE",
+        "POST,/api/v1/sales/,CAPTURE",
+        "HEAD,/api/v1/exports,CODES",
         "POST,/api/v1/gates/x/scans,CAPTURE",
         "DELETE,/api/v1/partners/authorisations/x,PARTNERS",
         "POST,/api/v1/people/keys,ALL",
@@ -26,12 +30,12 @@ class KeyScopesTest {
     })
     void aKeyNeedsTheScopeOfWhatItIsUsedFor(String method, String path, Scope scope) {
         RequestFacts asked = asked(method, path);
-        assertThat(KeyScopes.needed(asked)).isEqualTo(scope);
-        assertThat(KeyScopes.refuse(asked, Set.of(scope))).isEmpty();
-        assertThat(KeyScopes.refuse(asked, Set.of(Scope.ALL))).isEmpty();
+        assertThat(scopes.needed(asked)).isEqualTo(scope);
+        assertThat(scopes.refuse(asked, Set.of(scope))).isEmpty();
+        assertThat(scopes.refuse(asked, Set.of(Scope.ALL))).isEmpty();
         if (scope != Scope.ALL) {
             Scope other = scope == Scope.CAPTURE ? Scope.CATALOGUE : Scope.CAPTURE;
-            assertThat(KeyScopes.refuse(asked, Set.of(other))
+            assertThat(scopes.refuse(asked, Set.of(other))
                             .map(r -> r.problem().code()))
                     .contains("SCOPE");
         }
@@ -39,9 +43,9 @@ class KeyScopesTest {
 
     @Test
     void aKeyOpensNoConsolePageAndASessionNeedsNoScope() {
-        assertThat(KeyScopes.refuse(asked("GET", "/console/home.xhtml"), Set.of(Scope.ALL)))
+        assertThat(scopes.refuse(asked("GET", "/console/home.xhtml"), Set.of(Scope.ALL)))
                 .isPresent();
-        assertThat(KeyScopes.refuse(asked("POST", "/api/v1/products"), null)).isEmpty();
+        assertThat(scopes.refuse(asked("POST", "/api/v1/products"), null)).isEmpty();
     }
 
     private static RequestFacts asked(String method, String path) {

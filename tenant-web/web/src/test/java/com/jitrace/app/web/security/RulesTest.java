@@ -119,13 +119,16 @@ class RulesTest {
         "/console/products.xhtml,application/x-www-form-urlencoded,1048577,413",
         "/console/product.xhtml,multipart/form-data;boundary=x,52428800,",
         "/console/product.xhtml,multipart/form-data;boundary=x,53477377,413",
+        "/api/v1/products,text/csv,10485760,",
+        "/api/v1/products,application/json,1048577,413",
+        "/api/v1/partrecords/imports,text/csv,4194305,413",
         "/api/v1/media,video/mp4,52428800,",
         "/api/v1/media,video/mp4,52428801,413",
         "/verify,text/plain,52428800,413",
     })
     void aBodyOverItsLimitIs413BeforeAByteIsRead(String path, String type, long length, Integer status) {
         Facts facts = new Facts("POST", path).type(type).length(length);
-        assertThat(new BodyRule().refuse(facts.asked()).map(r -> r.problem().status()))
+        assertThat(new BodyRule(FakeWeb.OPERATIONS).refuse(facts.asked()).map(r -> r.problem().status()))
                 .isEqualTo(Optional.ofNullable(status));
     }
 
@@ -134,9 +137,9 @@ class RulesTest {
         Facts form = new Facts("POST", "/console/products.xhtml")
                 .type("application/x-www-form-urlencoded")
                 .chunked();
-        assertThat(new BodyRule().refuse(form.asked()).map(r -> r.problem().status()))
+        assertThat(new BodyRule(FakeWeb.OPERATIONS).refuse(form.asked()).map(r -> r.problem().status()))
                 .contains(411);
-        assertThat(new BodyRule().refuse(form.type("application/json").asked())).isEmpty();
+        assertThat(new BodyRule(FakeWeb.OPERATIONS).refuse(form.type("application/json").asked())).isEmpty();
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class WebBeans implements Extension {
     }
 
     /** Found by their annotations, as a server finds them for {@link Api}. */
-    static List<Class<?>> resourcesAndProviders() {
+    public static List<Class<?>> resourcesAndProviders() {
         return Stream.concat(classesOf("rest"), classesOf("security"))
                 .filter(type -> type.isAnnotationPresent(Path.class) || type.isAnnotationPresent(Provider.class))
                 .toList();

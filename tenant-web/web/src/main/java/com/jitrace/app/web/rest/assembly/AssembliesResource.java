@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.assembly;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -49,6 +51,7 @@ public class AssembliesResource {
 
     /** Builds parts in. With {@code "whole":false} more parts can follow; otherwise missing parts are a fault. */
     @POST
+    @NeedsScope(Scope.CAPTURE)
     public Response assemble(JsonObject request) {
         return Answers.recorded(
                 assembling.assemble(scanned(request), request.getBoolean("whole", true), Requests.where(request)));
@@ -57,6 +60,7 @@ public class AssembliesResource {
     /** Compares the scanned parts with the bill of material; records nothing. */
     @POST
     @Path("comparisons")
+    @NeedsScope(Scope.CAPTURE)
     public JsonObject compare(JsonObject request) {
         AsBuilt built = assembling.compare(scanned(request), request.getBoolean("whole", true));
         JsonArrayBuilder lines = JsonFactory.array();
@@ -82,6 +86,7 @@ public class AssembliesResource {
     /** Takes parts out; the holder of the item then holds them. */
     @POST
     @Path("removals")
+    @NeedsScope(Scope.CAPTURE)
     public Response takeOut(JsonObject request) {
         return Answers.recorded(assembling.takeOut(scanned(request), Requests.where(request)));
     }
@@ -89,6 +94,7 @@ public class AssembliesResource {
     /** Records items as scrapped, which is final: {@code "codes":[…]}. */
     @POST
     @Path("scraps")
+    @NeedsScope(Scope.CAPTURE)
     public Response scrap(JsonObject request) {
         return Answers.recorded(assembling.scrap(
                 Requests.texts(request, "codes"),
@@ -102,6 +108,7 @@ public class AssembliesResource {
      */
     @POST
     @Path("stock")
+    @NeedsScope(Scope.CAPTURE)
     public Response count(JsonObject request) {
         AssemblyRecorder.Flow flow = new AssemblyRecorder.Flow(
                 way(Requests.text(request, "flow")),
@@ -149,6 +156,7 @@ public class AssembliesResource {
     @POST
     @Path("bills/{product}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CAPTURE)
     public Response design(@PathParam("product") String product, JsonObject request) {
         DesigningProducts.Saving saving = designing.save(product, lines(request));
         return saving instanceof DesigningProducts.Saved saved

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.catalogue;
 
+import com.jitrace.app.web.security.BodyLimit;
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.goods.media.kind.Fault;
@@ -70,6 +73,8 @@ public class MediaResource {
      */
     @POST
     @Consumes(MediaType.WILDCARD)
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 50)
     public Response take(InputStream upload) {
         return answer(taking.take(upload));
     }

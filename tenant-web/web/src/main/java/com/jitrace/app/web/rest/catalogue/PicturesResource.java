@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.catalogue;
 
+import com.jitrace.app.web.security.BodyLimit;
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -32,6 +35,8 @@ public class PicturesResource {
      */
     @POST
     @Consumes(MediaType.WILDCARD)
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 10)
     public Response take(byte[] upload) {
         if (pictures.take(upload) instanceof Pictures.Taken taken) {
             return Response.status(Response.Status.CREATED)

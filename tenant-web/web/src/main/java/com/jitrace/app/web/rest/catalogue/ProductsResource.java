@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.catalogue;
 
+import com.jitrace.app.web.security.BodyLimit;
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Remarks;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
@@ -76,6 +79,8 @@ public class ProductsResource {
     /** Imports a catalogue file: CSV with the columns gtin, name, description and one for each attribute ({@code pack.attribute}). */
     @POST
     @Consumes({"text/csv", Remarks.WORKBOOK})
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 10)
     public Response take(@Context HttpHeaders headers, byte[] file) {
         Charset named = Charset.forName(
                 headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
@@ -108,6 +113,7 @@ public class ProductsResource {
      */
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.CATALOGUE)
     public Response write(JsonObject request) {
         JsonObjectBuilder whole = describing
                 .published(Requests.text(request, "gtin"))

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.code;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
@@ -55,6 +57,7 @@ public class BatchesResource {
     /** Orders codes: {@code {"product":"…","count":1000}}. A job computes the commitment and sends the issue; "submission" is then its row. */
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.CODES)
     public Response order(JsonObject request) {
         OrderingCodes.Order order = ordering.order(Requests.text(request, "product"), Requests.whole(request, "count"));
         if (order instanceof OrderingCodes.Ordered ordered) {
@@ -81,6 +84,7 @@ public class BatchesResource {
     @POST
     @Path("{ref}/exports")
     @Consumes("application/json")
+    @NeedsScope(Scope.CODES)
     public Response export(@PathParam("ref") String ref, JsonObject request) {
         String format = Requests.text(request, "format");
         ExportingCodes.Asking asking = request.containsKey("first")
@@ -102,6 +106,7 @@ public class BatchesResource {
     @Path("{ref}/cancellations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CODES)
     public Response cancel(@PathParam("ref") String ref, JsonObject request) {
         CancellingCodes.Cancellation outcome =
                 cancelling.cancel(ref, Requests.whole(request, "first"), Requests.whole(request, "last"));

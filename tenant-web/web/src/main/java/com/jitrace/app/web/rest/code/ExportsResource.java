@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.code;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.work.JobsResource;
@@ -35,6 +37,7 @@ public class ExportsResource {
 
     /** The export jobs, newest first. */
     @GET
+    @NeedsScope(Scope.CODES)
     public JsonArray all() {
         JsonArrayBuilder rows = JsonFactory.array();
         fetching.exports().forEach(job -> rows.add(JobsResource.json(job)));
@@ -44,6 +47,7 @@ public class ExportsResource {
     /** The log of downloads. */
     @GET
     @Path("downloads")
+    @NeedsScope(Scope.CODES)
     public JsonArray downloads() {
         JsonArrayBuilder rows = JsonFactory.array();
         fetching.downloads()
@@ -61,6 +65,7 @@ public class ExportsResource {
     /** Creates a link to the file of a finished job; it works once and for half an hour. */
     @POST
     @Path("{job}/links")
+    @NeedsScope(Scope.CODES)
     public Response link(@PathParam("job") String job) {
         FetchingCodeExports.Linking outcome = fetching.link(job);
         if (outcome instanceof FetchingCodeExports.Linked linked) {
@@ -85,6 +90,7 @@ public class ExportsResource {
     @GET
     @Path("links/{token}")
     @Produces("*/*")
+    @NeedsScope(Scope.CODES)
     public Response fetch(@PathParam("token") String token, @Context Request request) {
         if (!request.getMethod().equals(HttpMethod.GET)) {
             // JAX-RS calls this method for HEAD too, which must not use up the link.

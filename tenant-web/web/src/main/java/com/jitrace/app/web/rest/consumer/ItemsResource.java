@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
@@ -61,6 +63,7 @@ public class ItemsResource {
     @POST
     @Path("checks")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public JsonObject check(@PathParam("gtin") String gtin, @PathParam("serial") String serial, JsonObject request) {
         String region =
                 Requests.optionalText(request, "region").orElseGet(() -> region(Requests.text(request, "city")));

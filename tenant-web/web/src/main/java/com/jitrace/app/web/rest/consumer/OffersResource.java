@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.HandingOn;
 import com.jitrace.app.json.JsonFactory;
@@ -28,6 +30,7 @@ public class OffersResource {
     @POST
     @Path("offers")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void invite(@Context UriInfo address, JsonObject request) {
         OwnerCalls.granted(handing.invite(
                 calls.item(address),
@@ -38,6 +41,7 @@ public class OffersResource {
     @POST
     @Path("offers/readings")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public JsonObject read(@Context UriInfo address, JsonObject request) {
         HandingOn.OpenOffer offer =
                 OwnerCalls.granted(handing.find(calls.item(address), Requests.text(request, "invite")));
@@ -51,6 +55,7 @@ public class OffersResource {
     @POST
     @Path("offers/acceptances")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response accept(@Context UriInfo address, JsonObject request) {
         return OwnerCalls.waiting(handing.accept(
                 calls.item(address),
@@ -64,6 +69,7 @@ public class OffersResource {
     @POST
     @Path("offers/cancellations")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void cancel(@Context UriInfo address, JsonObject request) {
         OwnerCalls.granted(handing.cancel(calls.item(address), OwnerCalls.signed(request)));
     }
@@ -71,6 +77,7 @@ public class OffersResource {
     @POST
     @Path("transfers")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response handOver(@Context UriInfo address, JsonObject request) {
         return OwnerCalls.waiting(handing.handOver(
                 calls.item(address),

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.certificate.CertifyingOwners;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
@@ -42,6 +44,7 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public JsonObject show(@Context UriInfo address, JsonObject request) {
         return JsonFactory.object()
                 .add("number", OwnerCalls.granted(showing.show(calls.item(address), OwnerCalls.signed(request))))
@@ -51,6 +54,7 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs/endings")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void end(@Context UriInfo address, JsonObject request) {
         OwnerCalls.granted(showing.end(calls.item(address), OwnerCalls.signed(request)));
     }
@@ -58,6 +62,7 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs/answers")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void answer(@Context UriInfo address, JsonObject request) {
         OwnerCalls.granted(showing.answer(calls.item(address), OwnerCalls.signed(request)));
     }
@@ -66,6 +71,7 @@ public class OwnerProofsResource {
     @Path("certificates")
     @Produces({"application/pdf", "application/vc", "application/vc+jwt"})
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response certify(@Context UriInfo address, JsonObject request) {
         OwnerRequest signed = OwnerCalls.signed(request);
         OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));

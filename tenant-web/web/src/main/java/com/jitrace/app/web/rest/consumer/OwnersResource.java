@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.consumer.ownership.ClaimingItems;
@@ -66,6 +68,7 @@ public class OwnersResource {
     @POST
     @Path("claims/checks")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void check(@Context UriInfo address, JsonObject request) {
         OwnableItem item = calls.item(address);
         OwnerCalls.granted(
@@ -75,6 +78,7 @@ public class OwnersResource {
     @POST
     @Path("claims")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response claim(@Context UriInfo address, JsonObject request) {
         OwnableItem item = calls.item(address);
         return OwnerCalls.waiting(guesses.hiddenCode(
@@ -90,6 +94,7 @@ public class OwnersResource {
     @POST
     @Path("flags")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response flag(@Context UriInfo address, JsonObject request) {
         String act = Requests.text(request, "act");
         OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values())
@@ -103,6 +108,7 @@ public class OwnersResource {
     @POST
     @Path("erasures")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void erase(@Context UriInfo address, JsonObject request) {
         OwnerCalls.granted(erasing.erase(calls.item(address), OwnerCalls.signed(request)));
     }

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
@@ -33,6 +35,7 @@ public class RecoveriesResource {
 
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public JsonObject ask(@Context UriInfo address, JsonObject request) {
         OwnableItem item = calls.item(address);
         return stage(guesses.hiddenCode(
@@ -47,6 +50,7 @@ public class RecoveriesResource {
     @POST
     @Path("readings")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public JsonObject follow(@Context UriInfo address, JsonObject request) {
         return stage(recovering.follow(calls.item(address), Requests.text(request, "k")));
     }
@@ -54,6 +58,7 @@ public class RecoveriesResource {
     @POST
     @Path("cancellations")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public void withdraw(@Context UriInfo address, JsonObject request) {
         recovering.withdraw(calls.item(address), Requests.text(request, "k"));
     }
@@ -61,6 +66,7 @@ public class RecoveriesResource {
     @POST
     @Path("completions")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response finish(@Context UriInfo address, JsonObject request) {
         return OwnerCalls.waiting(
                 recovering.finish(calls.item(address), Requests.text(request, "k"), Requests.text(request, "sig")));

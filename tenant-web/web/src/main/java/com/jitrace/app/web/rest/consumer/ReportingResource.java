@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.consumer.report.ProblemReport;
@@ -54,6 +56,7 @@ public class ReportingResource {
      */
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response report(@PathParam("gtin") String gtin, @PathParam("serial") String serial, JsonObject request) {
         if (!gtin.matches("[0-9]{14}")) {
             throw Requests.refuse("GTIN", "A GTIN in this address has 14 digits.");

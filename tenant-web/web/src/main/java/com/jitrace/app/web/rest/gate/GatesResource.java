@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.json.JsonFactory;
@@ -79,6 +81,7 @@ public class GatesResource {
     /** {@code {"name","region","site"?,"products":[id…],"sampling"?:"EVERY"|"FIRST","n"?}}. */
     @POST
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CAPTURE)
     public Response open(JsonObject request) {
         GateRequest wish = new GateRequest(
                 Requests.text(request, "name"),
@@ -112,6 +115,7 @@ public class GatesResource {
     @POST
     @Path("{gate}/closings")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CAPTURE)
     public Response close(@PathParam("gate") String gate) {
         if (!gates.close(gate)) {
             throw Requests.notFound();
@@ -122,6 +126,7 @@ public class GatesResource {
     /** One scan, or up to 100 as {@code "scans":[…]}; the answers have the same order. */
     @POST
     @Path("{gate}/scans")
+    @NeedsScope(Scope.CAPTURE)
     public JsonObject scan(@PathParam("gate") String gate, JsonObject request) {
         List<ScanRequest> wishes = ScanJson.wishes(request);
         List<ScanningParts.Answer> answers = scanning.scan(gate, wishes);

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -48,6 +50,7 @@ public class HoldsResource {
 
     /** {@code {"lot":id,"reason"}} or {@code {"batch","first","last","reason"}}. */
     @POST
+    @NeedsScope(Scope.CAPTURE)
     public JsonObject hold(JsonObject request) {
         PartHold.Target target = request.containsKey("lot")
                 ? PartHold.Target.ofLot(Requests.text(request, "lot"))
@@ -70,6 +73,7 @@ public class HoldsResource {
     @POST
     @Path("{id}/lifts")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CAPTURE)
     public Response lift(@PathParam("id") String id) {
         if (!holding.lift(id)) {
             throw Requests.notFound();

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.json.JsonFactory;
@@ -49,6 +51,7 @@ public class ScansResource {
     /** Quarantines an accepted part later; {@code {"words"}} has the reason. */
     @POST
     @Path("quarantines")
+    @NeedsScope(Scope.CAPTURE)
     public JsonObject putAside(@PathParam("scan") String scan, JsonObject request) {
         Quarantining.Aside outcome = aside.putAside(scan, Requests.text(request, "words"));
         if (outcome instanceof Quarantining.Done done) {
@@ -60,6 +63,7 @@ public class ScansResource {
     /** Requests that a refused part is let in; {@code {"words"}} has the reason, and an administrator who did not scan it decides. */
     @POST
     @Path("overrides")
+    @NeedsScope(Scope.CAPTURE)
     public Response override(@PathParam("scan") String scan, JsonObject request) {
         OverridingDecisions.Asking asking = overriding.ask(scan, Requests.text(request, "words"));
         if (asking instanceof OverridingDecisions.Asked asked) {

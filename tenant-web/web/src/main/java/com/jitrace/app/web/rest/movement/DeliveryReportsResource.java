@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.delivery.DeliveryDecision;
@@ -67,6 +69,7 @@ public class DeliveryReportsResource {
     @POST
     @Path("decisions")
     @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
     public Response decide(JsonObject request) {
         String named = Requests.text(request, "decision").toUpperCase(Locale.ROOT);
         DeliveryDecision decision = Arrays.stream(DeliveryDecision.values())

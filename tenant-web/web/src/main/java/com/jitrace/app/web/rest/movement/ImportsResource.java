@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.web.security.BodyLimit;
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Remarks;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.goods.fileimport.ImportFile;
@@ -47,6 +50,8 @@ public class ImportsResource {
     /** The dry run: {@code ?act=ship|receive|sell|return|release|pack}; the header names identify the columns. */
     @POST
     @Consumes({"text/csv", Remarks.WORKBOOK})
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 10)
     public Response read(
             @QueryParam("act") @Nullable String act, @QueryParam("zone") @Nullable String zone, byte[] file) {
         ImportingMovements.Outcome outcome = importing.read(
@@ -73,6 +78,7 @@ public class ImportsResource {
     @POST
     @Path("{id}/columns")
     @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
     public Response map(@PathParam("id") String id, JsonObject request) {
         Map<String, Integer> chosen = new HashMap<>();
         for (Map.Entry<String, JsonValue> one : request.entrySet()) {
@@ -88,6 +94,7 @@ public class ImportsResource {
     @POST
     @Path("{id}/cells")
     @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
     public Response mend(@PathParam("id") String id, JsonObject request) {
         return answer(importing.mend(
                 id,
@@ -111,6 +118,7 @@ public class ImportsResource {
     @POST
     @Path("{id}/commits")
     @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
     public Response commit(@PathParam("id") String id, JsonObject request) {
         return answer(importing.commit(id, request.getBoolean("leaveOut", false)));
     }

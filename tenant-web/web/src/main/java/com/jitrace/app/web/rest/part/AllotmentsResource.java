@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.json.JsonFactory;
@@ -47,6 +49,7 @@ public class AllotmentsResource {
     /** {@code {"party":"the supplier's","product":"…","codes":1000}}: the most codes that the supplier may draw in total. */
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.CODES)
     public Response grant(JsonObject request) {
         Allotting.Outcome outcome = allotting.grant(
                 Requests.text(request, "party"),

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.web.security.BodyLimit;
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.catalogue.MediaResource;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
@@ -30,6 +33,8 @@ public class PartFilesResource {
     /** Stores the body, a PDF document of up to 10 MB; the answer has the SHA-256 by which a specification or a record refers to it. */
     @POST
     @Consumes(MediaType.WILDCARD)
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 10)
     public Response take(InputStream upload) {
         return MediaResource.answer(files.take(upload));
     }

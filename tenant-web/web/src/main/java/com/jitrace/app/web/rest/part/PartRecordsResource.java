@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.web.security.BodyLimit;
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Remarks;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
@@ -54,6 +57,7 @@ public class PartRecordsResource {
      */
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
     public Response register(JsonObject request) {
         RegisteringParts.Outcome outcome = registering.register(
                 new RegisteringParts.Made(
@@ -146,6 +150,8 @@ public class PartRecordsResource {
     @POST
     @Path("imports")
     @Consumes({"text/csv", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"})
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 4)
     public Response read(byte[] file) {
         ImportingRecords.Outcome outcome = importing.read(file);
         return outcome instanceof ImportingRecords.DryRun run
@@ -166,6 +172,7 @@ public class PartRecordsResource {
     @POST
     @Path("imports/{id}/commits")
     @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
     public Response commit(@PathParam("id") String id, JsonObject request) {
         return answer(importing.commit(
                 id,

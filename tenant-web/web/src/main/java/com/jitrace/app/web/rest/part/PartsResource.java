@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -50,6 +52,7 @@ public class PartsResource {
     @POST
     @Path("{product}")
     @Consumes("application/json")
+    @NeedsScope(Scope.CATALOGUE)
     public JsonObject specify(@PathParam("product") String product, JsonObject request) {
         Specifying.Outcome outcome =
                 specifying.specify(product, PartJson.tracing(request), PartJson.specification(request));

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.json.JsonFactory;
@@ -77,6 +79,7 @@ public class SuppliesResource {
     @POST
     @Path("draws")
     @Consumes("application/json")
+    @NeedsScope(Scope.CODES)
     public Response draw(JsonObject request) {
         DrawingCodes.Outcome outcome = drawing.draw(
                 Requests.text(request, "party"), Requests.text(request, "product"), Requests.whole(request, "count"));
@@ -98,6 +101,7 @@ public class SuppliesResource {
     @POST
     @Path("draws/{ref}/lists")
     @Produces({"text/csv", "application/json"})
+    @NeedsScope(Scope.CODES)
     public Response list(@PathParam("ref") String ref) {
         DrawingCodes.Fetch fetch = drawing.fetch(ref);
         if (fetch instanceof DrawingCodes.Fetched fetched) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.json.JsonFactory;
@@ -56,6 +58,7 @@ public class DelegationsResource {
     /** {@code {"authorisation","to":"party","acts":["commission","ship"],"products":["…"],"regions":["*"],"from":…,"until":…}}. */
     @POST
     @Consumes("application/json")
+    @NeedsScope(Scope.PARTNERS)
     public Response delegate(JsonObject request) {
         Set<Act> acts = new HashSet<>();
         for (String act : Requests.texts(request, "acts")) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.governance.Authorising;
@@ -69,6 +71,7 @@ public class PartnersResource {
     @Path("invitations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.PARTNERS)
     public Response invite(JsonObject request) {
         InvitingPartners.Outcome outcome = request.containsKey("organisation")
                 ? inviting.inviteKnown(Requests.text(request, "organisation"))
@@ -93,6 +96,7 @@ public class PartnersResource {
     @Path("{party}/addressees")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.PARTNERS)
     public Response show(@PathParam("party") String party, JsonObject request) {
         if (!showing.show(party, Set.copyOf(Requests.texts(request, "parties")))) {
             throw Requests.notFound();
@@ -124,6 +128,7 @@ public class PartnersResource {
     @Path("{party}/authorisations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.PARTNERS)
     public Response authorise(@PathParam("party") String party, JsonObject request) {
         boolean known = partners.all(user.required().organisation()).stream()
                 .anyMatch(partner -> partner.partyId().equals(party));
@@ -152,6 +157,7 @@ public class PartnersResource {
     @DELETE
     @Path("authorisations/{id}")
     @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.PARTNERS)
     public Response revoke(@PathParam("id") String id) {
         boolean known = authorising.all().stream().anyMatch(auth -> auth.id().equals(id));
         if (!known) {

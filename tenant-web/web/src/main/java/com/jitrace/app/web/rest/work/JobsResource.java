@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.work;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.json.JsonFactory;
@@ -70,6 +72,7 @@ public class JobsResource {
     @POST
     @Path("{id}/cancellations")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    @NeedsScope(Scope.CODES)
     public Response cancel(@PathParam("id") String id) {
         Jobs.Cancelling outcome = jobs.cancel(id);
         if (outcome instanceof Jobs.Cancelled || outcome instanceof Jobs.Stopping) {

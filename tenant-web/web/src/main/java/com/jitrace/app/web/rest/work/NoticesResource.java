@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.work;
 
+import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -51,6 +53,7 @@ public class NoticesResource {
     @POST
     @Path("seen")
     @Consumes("application/json")
+    @NeedsScope(Scope.READ)
     public Response seen(JsonObject request) {
         notices.seen(Requests.longWhole(request, "upTo", Long.MAX_VALUE));
         return Response.noContent().build();

@@ -1,0 +1,18 @@
+package com.jitrace.app.web.rest;
+
+import jakarta.ws.rs.QueryParam;
+import com.jitrace.app.text.Language;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** The language of an answer's sentences: that of {@code ?lang=}, else English. Accept-Language does not count, because programs send it unasked. */
+public class AnswerLanguage {
+    @QueryParam("lang")
+    @Parameter(description = "zh-CN for sentences in Chinese")
+    private @Nullable String tag;
+
+    public Language chosen() {
+        return Language.choose(Optional.ofNullable(tag), Optional.empty());
+    }
+}

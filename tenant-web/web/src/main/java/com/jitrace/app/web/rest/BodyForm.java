@@ -1,0 +1,178 @@
+package com.jitrace.app.web.rest;
+
+import jakarta.json.JsonArray;
+import java.util.List;
+import jakarta.json.JsonObjectBuilder;
+import java.util.Set;
+import jakarta.json.JsonString;
+import java.util.HashSet;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.json.JsonObject;
+import java.util.Map;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonValue;
+import jakarta.json.JsonArrayBuilder;
+import com.jitrace.app.json.JsonFactory;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+
+/**
+ * Compares a JSON object with the record that it shall be bound to, because JSON-B alone would turn 1.9 into 1 and could not name a wrong field.
+ * A component is required unless it is an {@link Optional}; {@code null} counts as left out; whole numbers are not negative.
+ */
+final class BodyForm {
+    private final JsonObjectBuilder fitting = JsonFactory.object();
+    private final Map<String, WebApplicationException> faults = new LinkedHashMap<>();
+    private final Set<String> taken = new HashSet<>();
+
+    /** @param path the way to this object for messages, like {@code "vendors[2]."} */
+    BodyForm(JsonObject json, Class<?> type, String path) {
+        for (RecordComponent component : type.getRecordComponents()) {
+            String name = component.getName();
+            JsonValue value = json.getOrDefault(name, JsonValue.NULL);
+            if (component.getType() != Optional.class) {
+                fitting.add(name, checked(value, component.getGenericType(), path + name));
+                taken.add(name);
+            } else {
+                addOptional(name, value, argument(component.getGenericType(), 0), path);
+            }
+        }
+    }
+
+    private void addOptional(String name, JsonValue value, Type type, String path) {
+        // the releases read a switch that is neither true nor false as left out
+        if (type == Boolean.class && !isBoolean(value) && !isNull(value)) {
+            return;
+        }
+        taken.add(name);
+        try {
+            if (!isNull(value)) {
+                fitting.add(name, checked(value, type, path + name));
+            }
+        } catch (WebApplicationException fault) {
+            faults.put(name, fault);
+        }
+    }
+
+    /** The fields that have the right form. Call it once. */
+    JsonObject fitting() {
+        return fitting.build();
+    }
+
+    /** Whether the record has a use for this field. */
+    boolean takes(String field) {
+        return taken.contains(field);
+    }
+
+    /** Refuses the first optional field of a wrong form, unless it is among those that the request does not use. */
+    void refuseFaults(Set<String> unused) {
+        faults.forEach((field, fault) -> {
+            if (!unused.contains(field)) {
+                throw fault;
+            }
+        });
+    }
+
+    /** Returns the value without unknown fields, or throws the answer 400 that names the field. */
+    static JsonValue checked(JsonValue value, Type type, String field) {
+        Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+        if (raw == String.class || raw.isEnum()) {
+            return text(value, raw, field);
+        }
+        if (raw == int.class || raw == Integer.class) {
+            return whole(value, field, Integer.MAX_VALUE);
+        }
+        if (raw == long.class || raw == Long.class) {
+            return whole(value, field, Long.MAX_VALUE);
+        }
+        if (raw == double.class || raw == Double.class) {
+            return demand(value instanceof JsonNumber, value, field, "a number");
+        }
+        if (raw == boolean.class || raw == Boolean.class) {
+            return demand(isBoolean(value), value, field, "true or false");
+        }
+        if (raw == List.class) {
+            return list(value, argument(type, 0), field);
+        }
+        if (raw == JsonValue.class) {
+            return value;
+        }
+        JsonObject object = demand(value instanceof JsonObject, value, field, "an object")
+                .asJsonObject();
+        if (raw == Map.class) {
+            JsonObjectBuilder entries = JsonFactory.object();
+            String path = field.isEmpty() ? "" : field + ".";
+            object.forEach((key, one) -> entries.add(key, checked(one, argument(type, 1), path + key)));
+            return entries.build();
+        }
+        if (!raw.isRecord()) {
+            throw new IllegalArgumentException("a body cannot have a field of " + type);
+        }
+        BodyForm inner = new BodyForm(object, raw, field + ".");
+        inner.refuseFaults(Set.of());
+        return inner.fitting();
+    }
+
+    private static JsonValue text(JsonValue value, Class<?> type, String field) {
+        if (isNull(value)) {
+            throw Requests.missing(field);
+        }
+        if (!(value instanceof JsonString text)) {
+            throw Requests.wrongForm(field, "text");
+        }
+        if (!type.isEnum()) {
+            return value;
+        }
+        List<String> names = Stream.of(type.getEnumConstants())
+                .map(one -> ((Enum<?>) one).name())
+                .toList();
+        return demand(names.contains(text.getString()), value, field, "one of " + String.join(", ", names));
+    }
+
+    static JsonNumber whole(JsonValue value, String field, long max) {
+        if (value instanceof JsonNumber number
+                && number.isIntegral()
+                && number.bigIntegerValue().signum() >= 0
+                && number.bigIntegerValue().compareTo(BigInteger.valueOf(max)) <= 0) {
+            return number;
+        }
+        throw Requests.wrongForm(field, "a whole number from 0 to " + max);
+    }
+
+    private static JsonValue list(JsonValue value, Type element, String field) {
+        if (element == String.class) {
+            boolean texts = value instanceof JsonArray array && array.stream().allMatch(JsonString.class::isInstance);
+            return demand(texts, value, field, "a list of texts");
+        }
+        JsonArray array = demand(value instanceof JsonArray, value, field, "a list").asJsonArray();
+        JsonArrayBuilder elements = JsonFactory.array();
+        for (int i = 0; i < array.size(); i++) {
+            elements.add(checked(array.get(i), element, field + "[" + i + "]"));
+        }
+        return elements.build();
+    }
+
+    private static JsonValue demand(boolean fits, JsonValue value, String field, String form) {
+        if (!fits) {
+            throw Requests.wrongForm(field, form);
+        }
+        return value;
+    }
+
+    private static boolean isNull(JsonValue value) {
+        return value.getValueType() == JsonValue.ValueType.NULL;
+    }
+
+    private static boolean isBoolean(JsonValue value) {
+        return value.getValueType() == JsonValue.ValueType.TRUE || value.getValueType() == JsonValue.ValueType.FALSE;
+    }
+
+    private static Type argument(Type generic, int index) {
+        return ((ParameterizedType) generic).getActualTypeArguments()[index];
+    }
+}

@@ -1,0 +1,37 @@
+package com.jitrace.app.web.rest;
+
+import com.jitrace.app.goods.selection.Selection;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** The fields with which a request names goods: "codes", or "unit", or "batch" with "first" and "last". */
+public interface GoodsFields {
+    @Schema(description = "The goods by their codes, links or SSCCs")
+    Optional<List<String>> codes();
+
+    @Schema(description = "The goods as one case or pallet, by its id or SSCC; used without codes")
+    Optional<String> unit();
+
+    @Schema(description = "The goods as a range of this batch; used without codes and unit")
+    Optional<String> batch();
+
+    @Schema(description = "The first item of the range, counted from 0")
+    Optional<Integer> first();
+
+    @Schema(description = "The last item of the range")
+    Optional<Integer> last();
+
+    default Selection selection() {
+        if (codes().isPresent()) {
+            return new Selection.Codes(codes().get());
+        }
+        if (unit().isPresent()) {
+            return new Selection.OfUnit(unit().get());
+        }
+        String batch = batch().orElseThrow(() -> Requests.refuse(
+                "FIELD_MISSING",
+                "Name the goods: \"codes\" (codes and SSCCs), \"unit\", or \"batch\" with \"first\" and \"last\"."));
+        return new Selection.Range(batch, Requests.whole(first(), "first"), Requests.whole(last(), "last"));
+    }
+}

@@ -1,0 +1,13 @@
+package com.jitrace.app.web.rest;
+
+import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.Jsonb;
+import java.util.Optional;
+import jakarta.json.bind.JsonbConfig;
+
+/** JSON-B as the REST interface uses it: an empty {@link Optional} is left out, and fields are written in alphabetical order. */
+final class JsonBinding {
+    static final Jsonb JSONB = JsonbBuilder.create(new JsonbConfig().withNullValues(false));
+
+    private JsonBinding() {}
+}

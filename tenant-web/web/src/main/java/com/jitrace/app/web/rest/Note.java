@@ -1,0 +1,18 @@
+package com.jitrace.app.web.rest;
+
+import java.util.List;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Language;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(description = "How a file was read")
+public record Note(String code, String detail) {
+    /** Empty without notes, so that the answer leaves the field out. */
+    public static Optional<List<Note>> of(List<Sentence> notes) {
+        return Answers.unlessEmpty(notes.stream()
+                .map(note -> new Note(note.key(), note.in(Texts.in(Language.ENGLISH))))
+                .toList());
+    }
+}

@@ -1,0 +1,19 @@
+package com.jitrace.app.web.rest;
+
+import java.util.List;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Set;
+/**
+ * What binding a body to its record does not show.
+ *
+ * @param ignored the fields that are unknown or not used, in the order of the request
+ * @param nulls the fields that were sent as {@code null}
+ */
+public record SentFields(List<String> ignored, Set<String> nulls) {
+    static final String ATTRIBUTE = "jitrace.sent-fields";
+
+    /** Those of a request whose body was bound to a record. */
+    public static SentFields of(HttpServletRequest request) {
+        return (SentFields) request.getAttribute(ATTRIBUTE);
+    }
+}

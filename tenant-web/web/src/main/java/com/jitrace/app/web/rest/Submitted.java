@@ -1,0 +1,10 @@
+package com.jitrace.app.web.rest;
+
+import java.util.Optional;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(description = "Written down and on its way to the chain")
+public record Submitted(
+        @Schema(description = "Ask for each at /submissions/{id}") List<Long> submissions,
+        @Schema(description = "How many items it concerns") Optional<Integer> items) {}

@@ -1,0 +1,54 @@
+package com.jitrace.app.web.security;
+
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.stream.IntStream;
+/** Finds the REST method of a request before JAX-RS does, because scope and size are checked before the body is read or an answer is repeated. */
+public final class RestOperations {
+    /** @param segments of the template, in which a parameter is written in braces */
+    private record Route(String verb, List<String> segments, RestOperation operation) {
+        boolean matches(String askedVerb, List<String> asked) {
+            return verb.equals(askedVerb)
+                    && segments.size() == asked.size()
+                    && IntStream.range(0, asked.size())
+                            .allMatch(i -> isParameter(segments.get(i)) || segments.get(i).equals(asked.get(i)));
+        }
+
+        int literalCharacters() {
+            return segments.stream().filter(one -> !isParameter(one)).mapToInt(String::length).sum();
+        }
+
+        private static boolean isParameter(String segment) {
+            return segment.startsWith("{");
+        }
+    }
+
+    private final List<Route> routes;
+
+    RestOperations(Stream<Class<?>> resources) {
+        routes = resources
+                .flatMap(RestOperation::of)
+                .map(operation -> new Route(operation.verb(), segments(operation.template()), operation))
+                .toList();
+    }
+
+    /** As in JAX-RS, a literal wins over a parameter, and then the content type decides. */
+    Optional<RestOperation> find(RequestFacts asked) {
+        if (!asked.path().startsWith(RestOperation.ROOT)) {
+            return Optional.empty();
+        }
+        String verb = asked.reads() ? "GET" : asked.method();
+        List<String> segments = segments(asked.path());
+        return routes.stream()
+                .filter(route -> route.matches(verb, segments))
+                .max(Comparator.comparingInt(Route::literalCharacters)
+                        .thenComparing(route -> route.operation().consumes(asked.contentType())))
+                .map(Route::operation);
+    }
+
+    private static List<String> segments(String path) {
+        return Stream.of(path.split("/", -1)).filter(one -> !one.isEmpty()).toList();
+    }
+}
