@@ -22,6 +22,8 @@ import java.util.Optional;
 
 /** Reads the fields of a JSON request; a missing or invalid field is answered with 400 and its name. */
 public final class Requests {
+    public static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
     private Requests() {}
 
     public static String text(JsonObject request, String field) {
