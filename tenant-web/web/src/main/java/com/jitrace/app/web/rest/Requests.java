@@ -99,6 +99,13 @@ public final class Requests {
         return meanings.getFirst().millis(ZoneOffset.UTC, now);
     }
 
+    /** The tag of the language that a translation names. */
+    public static String languageTag(String named) {
+        return Language.named(named)
+                .orElseThrow(() -> refuse("FIELD_FORM", "The language of a translation is \"en\" or \"zh-CN\"."))
+                .tag();
+    }
+
     public static WebApplicationException missing(String field) {
         return refuse("FIELD_MISSING", "The field \"" + field + "\" is missing.");
     }
