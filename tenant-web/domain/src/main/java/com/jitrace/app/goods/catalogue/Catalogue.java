@@ -38,6 +38,11 @@ public class Catalogue {
                         .list());
     }
 
+    /** The product with this GTIN, in any of its spellings. */
+    public Optional<Product> withGtin(OrganisationId brand, String gtin) {
+        return Gtin.read(gtin).flatMap(read -> databases.of(brand, session -> Versions.product(session, read)));
+    }
+
     public Optional<Product> find(OrganisationId brand, String id) {
         return databases.of(brand, session -> find(session, id));
     }

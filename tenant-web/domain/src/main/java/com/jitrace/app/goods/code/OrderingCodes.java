@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -74,9 +75,16 @@ public class OrderingCodes {
     /** The brand's orders, newest first, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<CodeBatch> all(int offset) {
+        return ofProduct("", offset);
+    }
+
+    /** The same for one product, or for all (""). */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<CodeBatch> ofProduct(String product, int offset) {
         return databases.of(
                 user.required().organisation(),
-                session -> session.createQuery("from CodeBatch b order by b.orderedAt desc, b.ref", CodeBatch.class)
+                session -> session.createQuery("from CodeBatch b where :product in ('', b.productId) order by b.orderedAt desc, b.ref", CodeBatch.class)
+                        .setParameter("product", Sql.ascii(product))
                         .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)
                         .list());

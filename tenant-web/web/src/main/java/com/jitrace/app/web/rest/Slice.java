@@ -1,44 +1,68 @@
 package com.jitrace.app.web.rest;
 
-import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.function.IntFunction;
+import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.nio.charset.StandardCharsets;
+import jakarta.ws.rs.core.Context;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import java.net.URLEncoder;
 
-/**
- * Lists that are longer than one answer: {@code ?offset=} asks for later rows, {@code ?limit=} for fewer, and a full answer has a {@code Link} to the
- * next ones (RFC 8288).
- */
-public record Slice(int offset, int rowsMax, String next) {
-    public static Slice of(String path, @Nullable String offset, @Nullable String limit, int rowsMax) {
-        int first = offset == null ? 0 : number("offset", offset, 0);
-        int rows = rows(limit, rowsMax);
-        return new Slice(
-                first,
-                rows,
-                "/api/v1/" + path + "?offset=" + (first + rows) + (rows < rowsMax ? "&limit=" + rows : ""));
-    }
+/** The parameters of a list that can be longer than one answer. A full answer has a {@code Link} to the next rows (RFC 8288), with the same filters. */
+public class Slice {
+    @QueryParam("offset")
+    @Parameter(description = "How many rows to skip; the header Link of a full answer has the next value")
+    private @Nullable String offset;
+
+    @QueryParam("limit")
+    @Parameter(description = "Asks for fewer rows than the most")
+    private @Nullable String limit;
+
+    @Context
+    @SuppressWarnings("NullAway.Init")
+    private UriInfo address;
 
     public static int rows(@Nullable String limit, int rowsMax) {
         return limit == null ? rowsMax : Math.min(rowsMax, number("limit", limit, 1));
     }
 
-    private static int number(String name, String digits, int least) {
+    public static int number(String name, String digits, int least) {
         if (!digits.matches("[0-9]{1,9}") || Integer.parseInt(digits) < least) {
-            throw Requests.refuse(
-                    "FIELD_FORM",
-                    "The parameter \"" + name + "\" must be a whole number from " + least + " to 999999999.");
+            throw Requests.refuse("FIELD_FORM", "The parameter \"" + name + "\" must be a whole number from " + least + " to 999999999.");
         }
         return Integer.parseInt(digits);
     }
 
-    /** @param from gives the rows from an offset on */
-    public <T> List<T> read(IntFunction<List<T>> from) {
-        return from.apply(offset).stream().limit(rowsMax).toList();
+    /** The header {@code Link} to the same list, with one parameter replaced. */
+    public static String linkToNext(UriInfo address, String parameter, Object value) {
+        StringBuilder next = new StringBuilder(address.getRequestUri().getRawPath() + "?" + parameter + "=" + value);
+        new TreeMap<>(address.getQueryParameters()).forEach((name, values) -> values.stream()
+                .filter(one -> !name.equals(parameter))
+                .forEach(one -> next.append('&').append(encoded(name)).append('=').append(encoded(one))));
+        return "<" + next + ">; rel=\"next\"";
     }
 
-    public Response answer(Object body, int rows) {
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    /** @param from gives the rows from an offset on */
+    public <T> List<T> read(int rowsMax, IntFunction<List<T>> from) {
+        int rows = rows(limit, rowsMax);
+        return from.apply(first()).stream().limit(rows).toList();
+    }
+
+    /** @param given how many rows the body has */
+    public Response answer(int rowsMax, Object body, int given) {
         Response.ResponseBuilder answer = Response.ok(body);
-        return (rows < rowsMax ? answer : answer.header("Link", "<" + next + ">; rel=\"next\"")).build();
+        return (given < rows(limit, rowsMax) ? answer : answer.header("Link", linkToNext(address, "offset", first() + given))).build();
+    }
+
+    private int first() {
+        return offset == null ? 0 : number("offset", offset, 0);
     }
 }

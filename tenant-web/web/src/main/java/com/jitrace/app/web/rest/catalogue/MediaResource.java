@@ -1,12 +1,17 @@
 package com.jitrace.app.web.rest.catalogue;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.List;
+import jakarta.json.bind.annotation.JsonbProperty;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.BodyLimit;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.goods.media.kind.Fault;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -16,8 +21,6 @@ import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -39,6 +42,12 @@ public class MediaResource {
     private static final int UNPROCESSABLE = 422;
     private static final int UNAVAILABLE = 503;
 
+    public record MediaLibrary(long bytes, long bytesMax, List<LibraryFile> files) {}
+
+    public record LibraryFile(String sha256, String mediaType, long bytes, @Schema(description = "Milliseconds since 1970") long addedAt, @JsonbProperty("public") boolean published) {}
+
+    public record StoredFile(@Schema(description = "By this, other requests refer to the file") String sha256, String mediaType, long bytes) {}
+
     @Inject
     private TakingFiles taking;
 
@@ -48,48 +57,34 @@ public class MediaResource {
     @Inject
     private CurrentUser user;
 
-    /** The uploaded files, newest first, and the used and available space. */
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonObject all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        files.all(user.required().organisation())
-                .forEach(file -> rows.add(JsonFactory.object()
-                        .add("sha256", file.hash())
-                        .add("mediaType", file.kind().mediaType())
-                        .add("bytes", file.bytes())
-                        .add("addedAt", file.addedAt())
-                        .add("public", file.isPublic())));
-        return JsonFactory.object()
-                .add("bytes", files.bytes(user.required().organisation()))
-                .add("bytesMax", TakingFiles.SPACE_BYTES_MAX)
-                .add("files", rows)
-                .build();
+    @Operation(operationId = "listMedia", summary = "List documents and videos", description = "Newest first, with the used and the available space.")
+    public MediaLibrary all() {
+        OrganisationId brand = user.required().organisation();
+        return new MediaLibrary(files.bytes(brand), TakingFiles.SPACE_BYTES_MAX, files.all(brand).stream()
+                .map(file -> new LibraryFile(file.hash(), file.kind().mediaType(), file.bytes(), file.addedAt(), file.isPublic()))
+                .toList());
     }
 
-    /**
-     * Stores the body: a PDF document of up to 10 MB, or an MP4 or WebM video of up to 50 MB. The bytes decide about the kind, not the request's
-     * Content-Type. The answer has the SHA-256 by which product data refer to the file.
-     */
     @POST
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 50)
+    @Operation(operationId = "uploadMedia", summary = "Upload a document or video", description = "A PDF of up to 10 MB, or an MP4 or WebM of up to 50 MB. The bytes decide about the kind, not the Content-Type.")
+    @APIResponseSchema(value = StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
         return answer(taking.take(upload));
     }
 
+    /** 201 with {@link StoredFile}, or the problem. */
     public static Response answer(TakingFiles.Taking outcome) {
-        if (outcome instanceof TakingFiles.Taken taken) {
-            return Response.status(Response.Status.CREATED)
-                    .entity(JsonFactory.object()
-                            .add("sha256", taken.hash())
-                            .add("mediaType", taken.kind().mediaType())
-                            .add("bytes", taken.bytes())
-                            .build())
+        return switch (outcome) {
+            case TakingFiles.Taken taken -> Response.status(Response.Status.CREATED)
+                    .entity(new StoredFile(taken.hash(), taken.kind().mediaType(), taken.bytes()))
                     .build();
-        }
-        return refused((TakingFiles.NotTaken) outcome);
+            case TakingFiles.NotTaken why -> refused(why);
+        };
     }
 
     private static Response refused(TakingFiles.NotTaken why) {

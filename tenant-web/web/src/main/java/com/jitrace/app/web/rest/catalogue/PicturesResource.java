@@ -1,10 +1,12 @@
 package com.jitrace.app.web.rest.catalogue;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.BodyLimit;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.goods.media.Pictures;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.Problem;
@@ -26,21 +28,21 @@ import jakarta.ws.rs.core.Response;
 public class PicturesResource {
     private static final int UNSUPPORTED = 415;
 
+    public record StoredPicture(@Schema(description = "The SHA-256 by which a product refers to it") String picture) {}
+
     @Inject
     private Pictures pictures;
 
-    /**
-     * Stores the body, a JPEG, PNG or WebP picture of up to 8 MB. The bytes decide about the format, not the request's Content-Type. The answer has
-     * the SHA-256 by which product data refer to the picture.
-     */
     @POST
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "uploadPicture", summary = "Upload a picture", description = "JPEG, PNG or WebP of up to 8 MB. The bytes decide about the format, not the Content-Type.")
+    @APIResponseSchema(value = StoredPicture.class, responseCode = "201")
     public Response take(byte[] upload) {
         if (pictures.take(upload) instanceof Pictures.Taken taken) {
             return Response.status(Response.Status.CREATED)
-                    .entity(JsonFactory.object().add("picture", taken.hash()).build())
+                    .entity(new StoredPicture(taken.hash()))
                     .build();
         }
         return RestProblems.response(new Problem(

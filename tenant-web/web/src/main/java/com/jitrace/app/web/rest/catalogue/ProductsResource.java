@@ -1,9 +1,21 @@
 package com.jitrace.app.web.rest.catalogue;
 
+import com.jitrace.app.web.rest.SentFields;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.servlet.http.HttpServletRequest;
+import com.jitrace.app.web.rest.Note;
+import com.jitrace.app.goods.catalogue.ProductForm;
+import java.util.Optional;
+import jakarta.ws.rs.BeanParam;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.BodyLimit;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Remarks;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Slice;
@@ -12,16 +24,11 @@ import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Packs;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.RowProblem;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -44,6 +51,10 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ProductsResource {
+    public record ProductsTaken(Optional<List<Long>> submissions, @Schema(description = "0 if nothing has changed, otherwise left out") Optional<Integer> products, Optional<List<Note>> notes) {}
+
+    public record ProductVersionAnswer(int version, String sheetHash, String writtenBy, @Schema(description = "Milliseconds since 1970") long writtenAt, long submission) {}
+
     @Inject
     private Catalogue catalogue;
 
@@ -58,92 +69,68 @@ public class ProductsResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Response all(@QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
-        Slice slice = Slice.of("products", offset, limit, Catalogue.ROWS_MAX);
-        List<Product> some = slice.read(first -> catalogue.from(user.required().organisation(), first));
-        JsonArrayBuilder rows = JsonFactory.array();
-        some.forEach(one -> rows.add(json(one)));
-        return slice.answer(rows.build(), some.size());
+    @Operation(operationId = "listProducts", summary = "List products", description = "By name, up to 2,000 rows.")
+    @APIResponseSchema(value = ProductAnswer[].class, responseCode = "200")
+    public Response all(@Parameter(description = "Only the product with this GTIN") @QueryParam("gtin") @Nullable String gtin, @BeanParam Slice slice) {
+        OrganisationId brand = user.required().organisation();
+        List<Product> some = slice.read(Catalogue.ROWS_MAX, first -> gtin == null
+                ? catalogue.from(brand, first)
+                : catalogue.withGtin(brand, gtin).stream().skip(first).toList());
+        return slice.answer(Catalogue.ROWS_MAX, some.stream().map(ProductAnswer::of).toList(), some.size());
     }
 
     @GET
     @Path("{id}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonObject one(@PathParam("id") String id) {
-        return catalogue
-                .find(user.required().organisation(), id)
-                .map(product -> json(product).build())
-                .orElseThrow(Requests::notFound);
+    @Operation(operationId = "getProduct", summary = "Get a product")
+    public ProductAnswer one(@PathParam("id") String id) {
+        return catalogue.find(user.required().organisation(), id).map(ProductAnswer::of).orElseThrow(Requests::notFound);
     }
 
-    /** Imports a catalogue file: CSV with the columns gtin, name, description and one for each attribute ({@code pack.attribute}). */
+    /** OpenAPI has one operation for a path and a verb, so {@link #write} describes this one too. */
     @POST
-    @Consumes({"text/csv", Remarks.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
+    @Operation(hidden = true)
     public Response take(@Context HttpHeaders headers, byte[] file) {
-        Charset named = Charset.forName(
-                headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
-        DescribingProducts.Import outcome =
-                named.equals(StandardCharsets.UTF_8) ? describing.take(file) : describing.take(new String(file, named));
-        return Remarks.with(
-                answer(outcome, "CATALOGUE"),
-                "notes",
-                Remarks.notes(outcome instanceof DescribingProducts.Described read ? read.notes() : List.of()));
+        Charset named = Charset.forName(headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
+        DescribingProducts.Import outcome = named.equals(StandardCharsets.UTF_8) ? describing.take(file) : describing.take(new String(file, named));
+        return answer(outcome, "CATALOGUE");
     }
 
-    private Response answer(DescribingProducts.Import outcome, String code) {
-        if (outcome instanceof DescribingProducts.Described described) {
-            return described.outboxId() == 0
-                    ? Response.ok(JsonFactory.object().add("products", 0).build())
-                            .build()
-                    : Answers.waiting(described.outboxId());
-        }
-        return Answers.refused(
-                code,
-                "Nothing was taken over",
-                ((DescribingProducts.Faulty) outcome)
-                        .problems().stream().map(this::fault).toList());
-    }
-
-    /**
-     * Stores one product's data, as a new product or a new version of the one with this GTIN: {@code {"gtin","name","description",
-     * "attributes":{"pack.attribute":"…"},"pictures":["sha256"],"signs":["…"],"vendors":[{"name","region","city","link"}],
-     * "links":[{"type","language","title","address"}],"media":[{"sha256","title","language"}]}}. A field that is left out keeps its value.
-     */
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
-    public Response write(JsonObject request) {
-        JsonObjectBuilder whole = describing
-                .published(Requests.text(request, "gtin"))
-                .map(SheetJson::write)
-                .orElseGet(JsonFactory::object);
-        request.forEach(whole::add);
-        return Remarks.ignoring(
-                request,
-                SheetJson.FIELDS,
-                answer(describing.take(SheetJson.draft(whole.build()), TranslationsJson.ofProduct(request)), "SHEET"));
+    @Operation(operationId = "writeProduct", summary = "Write a product, or import a catalogue", description = "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description and one for each attribute.")
+    @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
+    @APIResponse(responseCode = "200", description = "Nothing has changed", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
+    public Response write(ProductRequest product, @Context HttpServletRequest request) {
+        ProductForm form = product.over(describing.published(product.gtin()), SentFields.of(request).nulls());
+        return answer(describing.take(form, product.translationsByLanguage()), "SHEET");
     }
 
-    /** The versions of a product, newest first. */
     @GET
     @Path("{id}/versions")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray versions(@PathParam("id") String id) {
+    @Operation(operationId = "listProductVersions", summary = "List a product's versions", description = "Newest first.")
+    public List<ProductVersionAnswer> versions(@PathParam("id") String id) {
         if (catalogue.find(user.required().organisation(), id).isEmpty()) {
             throw Requests.notFound();
         }
-        JsonArrayBuilder rows = JsonFactory.array();
-        describing
-                .versions(id)
-                .forEach(version -> rows.add(JsonFactory.object()
-                        .add("version", version.version())
-                        .add("sheetHash", version.sheetHash())
-                        .add("writtenBy", version.writtenBy())
-                        .add("writtenAt", version.writtenAt())
-                        .add("submission", version.outboxId())));
-        return rows.build();
+        return describing.versions(id).stream()
+                .map(one -> new ProductVersionAnswer(one.version(), one.sheetHash(), one.writtenBy(), one.writtenAt(), one.outboxId()))
+                .toList();
+    }
+
+    private Response answer(DescribingProducts.Import outcome, String code) {
+        return switch (outcome) {
+            case DescribingProducts.Described same when same.outboxId() == 0 ->
+                Response.ok(new ProductsTaken(Optional.empty(), Optional.of(0), Note.of(same.notes()))).build();
+            case DescribingProducts.Described changed ->
+                Answers.accepted(new ProductsTaken(Optional.of(List.of(changed.outboxId())), Optional.empty(), Note.of(changed.notes())), changed.outboxId());
+            case DescribingProducts.Faulty faulty -> Answers.refused(code, "Nothing was taken over", faulty.problems().stream().map(this::fault).toList());
+        };
     }
 
     private Answers.Fault fault(RowProblem problem) {
@@ -151,14 +138,6 @@ public class ProductsResource {
         String where = row + problem.column() + ": " + problem.value();
         return packs.advice(problem, Locale.ENGLISH)
                 .map(advice -> new Answers.Fault(where, problem.code(), advice))
-                .orElseGet(() -> Answers.Fault.of(
-                        where, problem.code(), problem.arguments().toArray()));
-    }
-
-    private static JsonObjectBuilder json(Product product) {
-        return SheetJson.write(product.sheet())
-                .add("id", product.id())
-                .add("gtin", product.gtin())
-                .add("sheetHash", product.sheetHash());
+                .orElseGet(() -> Answers.Fault.of(where, problem.code(), problem.arguments().toArray()));
     }
 }

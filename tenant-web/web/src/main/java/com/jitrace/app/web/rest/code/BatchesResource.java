@@ -1,5 +1,13 @@
 package com.jitrace.app.web.rest.code;
 
+import com.jitrace.app.web.rest.Submitted;
+import java.util.Optional;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.BeanParam;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Slice;
@@ -9,14 +17,10 @@ import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -27,7 +31,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Batches of codes of the signed-in brand. */
 @Path("batches")
@@ -35,6 +38,25 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class BatchesResource {
+    public record BatchAnswer(String ref, String product, String gtin, int count, String licence, @Schema(description = "The commitment to its codes") String root, @Schema(description = "Milliseconds since 1970") long orderedAt,
+            CodeBatch.State state, String job, @Schema(description = "0 until the job has sent the batch to the chain") long submission) {
+        static BatchAnswer of(CodeBatch batch) {
+            return new BatchAnswer(batch.ref(), batch.productId(), batch.gtin().value(), batch.count(), batch.licenceId(), batch.root(), batch.orderedAt(), batch.state(), batch.jobId(), batch.outboxId());
+        }
+    }
+
+    public record CodeOrderRequest(@Schema(description = "The product's id") String product, int count) {}
+
+    public record CodeOrderAnswer(String batch, String job) {}
+
+    public record ExportRequest(
+            @Schema(enumeration = {"print", "csv", "svg", "pdf", "zpl"}, description = "print is the list for a printer, csv the same with the hidden codes, the others are finished labels") String format,
+            @Schema(description = "Without it, all codes") Optional<Integer> first, Optional<Integer> last) {}
+
+    public record ExportAsked(@Schema(description = "An administrator decides about it at /approvals") String approval) {}
+
+    public record CancellationRequest(int first, int last) {}
+
     @Inject
     private OrderingCodes ordering;
 
@@ -46,75 +68,67 @@ public class BatchesResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Response all(@QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
-        Slice slice = Slice.of("batches", offset, limit, OrderingCodes.ROWS_MAX);
-        List<CodeBatch> some = slice.read(ordering::all);
-        JsonArrayBuilder rows = JsonFactory.array();
-        some.forEach(one -> rows.add(json(one)));
-        return slice.answer(rows.build(), some.size());
+    @Operation(operationId = "listBatches", summary = "List batches", description = "Newest first, up to 500 rows.")
+    @APIResponseSchema(value = BatchAnswer[].class, responseCode = "200")
+    public Response all(@Parameter(description = "Only those of the product with this id") @QueryParam("product") @DefaultValue("") String product, @BeanParam Slice slice) {
+        List<CodeBatch> some = slice.read(OrderingCodes.ROWS_MAX, offset -> ordering.ofProduct(product, offset));
+        return slice.answer(OrderingCodes.ROWS_MAX, some.stream().map(BatchAnswer::of).toList(), some.size());
     }
 
-    /** Orders codes: {@code {"product":"…","count":1000}}. A job computes the commitment and sends the issue; "submission" is then its row. */
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    public Response order(JsonObject request) {
-        OrderingCodes.Order order = ordering.order(Requests.text(request, "product"), Requests.whole(request, "count"));
-        if (order instanceof OrderingCodes.Ordered ordered) {
-            return Response.accepted(JsonFactory.object()
-                            .add("batch", ordered.ref())
-                            .add("job", ordered.job())
-                            .build())
-                    .location(URI.create("/api/v1/batches/" + ordered.ref()))
-                    .build();
-        }
-        OrderingCodes.NotOrdered not = (OrderingCodes.NotOrdered) order;
-        return Answers.refused(
-                "NOT_ORDERED", "No codes were ordered", List.of(Answers.Fault.of("", not.code(), not.argument())));
+    @Operation(operationId = "orderCodes", summary = "Order codes", description = "A job makes the codes and sends their commitment to the chain.")
+    @APIResponseSchema(value = CodeOrderAnswer.class, responseCode = "202")
+    public Response order(CodeOrderRequest request) {
+        return switch (ordering.order(request.product(), request.count())) {
+            case OrderingCodes.Ordered ordered ->
+                Response.accepted(new CodeOrderAnswer(ordered.ref(), ordered.job()))
+                        .location(URI.create("/api/v1/batches/" + ordered.ref()))
+                        .build();
+            case OrderingCodes.NotOrdered not -> Answers.refused("NOT_ORDERED", "No codes were ordered", List.of(Answers.Fault.of("", not.code(), not.argument())));
+        };
     }
 
     @GET
     @Path("{ref}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonObject one(@PathParam("ref") String ref) {
-        return ordering.find(ref).map(batch -> json(batch).build()).orElseThrow(Requests::notFound);
+    @Operation(operationId = "getBatch", summary = "Get a batch")
+    public BatchAnswer one(@PathParam("ref") String ref) {
+        return ordering.find(ref).map(BatchAnswer::of).orElseThrow(Requests::notFound);
     }
 
-    /** Requests the codes; another user must approve it: {@code {"format":"csv"|"print"|"svg"|"pdf"|"zpl","first":0,"last":99}}, or all codes without a range. */
     @POST
     @Path("{ref}/exports")
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    public Response export(@PathParam("ref") String ref, JsonObject request) {
-        String format = Requests.text(request, "format");
-        ExportingCodes.Asking asking = request.containsKey("first")
-                ? exporting.ask(ref, format, Requests.whole(request, "first"), Requests.whole(request, "last"))
-                : exporting.askForAll(ref, format);
-        if (asking instanceof ExportingCodes.Asked asked) {
-            return Response.accepted(JsonFactory.object()
-                            .add("approval", asked.request().id())
-                            .build())
-                    .location(URI.create("/api/v1/approvals/" + asked.request().id()))
-                    .build();
-        }
-        ExportingCodes.NotAsked not = (ExportingCodes.NotAsked) asking;
-        return refused("NOT_ASKED", "Nothing was asked for", ref, not.code(), not.argument());
+    @Operation(operationId = "askForCodes", summary = "Ask for a batch's codes or labels", description = "Another person must approve it.")
+    @APIResponseSchema(value = ExportAsked.class, responseCode = "202")
+    public Response export(@PathParam("ref") String ref, ExportRequest request) {
+        ExportingCodes.Asking asking = request.first()
+                .map(first -> exporting.ask(ref, request.format(), first, Requests.whole(request.last(), "last")))
+                .orElseGet(() -> exporting.askForAll(ref, request.format()));
+        return switch (asking) {
+            case ExportingCodes.Asked asked ->
+                Response.accepted(new ExportAsked(asked.request().id()))
+                        .location(URI.create("/api/v1/approvals/" + asked.request().id()))
+                        .build();
+            case ExportingCodes.NotAsked not -> refused("NOT_ASKED", "Nothing was asked for", ref, not.code(), not.argument());
+        };
     }
 
-    /** Cancels codes that were never released, which is final: {@code {"first":0,"last":99}}. */
     @POST
     @Path("{ref}/cancellations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CODES)
-    public Response cancel(@PathParam("ref") String ref, JsonObject request) {
-        CancellingCodes.Cancellation outcome =
-                cancelling.cancel(ref, Requests.whole(request, "first"), Requests.whole(request, "last"));
-        if (outcome instanceof CancellingCodes.Waiting waiting) {
-            return Answers.waiting(waiting.outboxId());
-        }
-        CancellingCodes.NotCancelled not = (CancellingCodes.NotCancelled) outcome;
-        return refused("NOT_CANCELLED", "No code was cancelled", ref, not.code(), not.argument());
+    @Operation(operationId = "cancelCodes", summary = "Cancel codes that were never released", description = "This cannot be undone.")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response cancel(@PathParam("ref") String ref, CancellationRequest request) {
+        return switch (cancelling.cancel(ref, request.first(), request.last())) {
+            case CancellingCodes.Waiting waiting -> Answers.waiting(waiting.outboxId());
+            case CancellingCodes.NotCancelled not -> refused("NOT_CANCELLED", "No code was cancelled", ref, not.code(), not.argument());
+        };
     }
 
     /** Answers 404 for references that are no batch of this brand, also when they belong to another one. */
@@ -123,19 +137,5 @@ public class BatchesResource {
             throw Requests.notFound();
         }
         return Answers.refused(code, title, List.of(Answers.Fault.of(ref, key, argument)));
-    }
-
-    private static JsonObjectBuilder json(CodeBatch batch) {
-        return JsonFactory.object()
-                .add("ref", batch.ref())
-                .add("product", batch.productId())
-                .add("gtin", batch.gtin().value())
-                .add("count", batch.count())
-                .add("licence", batch.licenceId())
-                .add("root", batch.root())
-                .add("orderedAt", batch.orderedAt())
-                .add("state", batch.state().name())
-                .add("job", batch.jobId())
-                .add("submission", batch.outboxId());
     }
 }

@@ -1,20 +1,23 @@
 package com.jitrace.app.web.rest.code;
 
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.web.rest.work.JobAnswer;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.work.JobsResource;
 import com.jitrace.app.goods.code.FetchingCodeExports;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.POST;
@@ -32,65 +35,53 @@ import java.net.URI;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ExportsResource {
+    public record CodeDownload(String batch, String file, String job, int rows, String sha256, String by, @Schema(description = "Milliseconds since 1970") long at) {}
+
+    public record ExportLink(String href, @Schema(description = "Milliseconds since 1970") long expiresAt) {}
+
     @Inject
     private FetchingCodeExports fetching;
 
-    /** The export jobs, newest first. */
     @GET
     @NeedsScope(Scope.CODES)
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        fetching.exports().forEach(job -> rows.add(JobsResource.json(job)));
-        return rows.build();
+    @Operation(operationId = "listExports", summary = "List the jobs that wrote exports", description = "Newest first.")
+    public List<JobAnswer> all() {
+        return fetching.exports().stream().map(JobAnswer::of).toList();
     }
 
-    /** The log of downloads. */
     @GET
     @Path("downloads")
     @NeedsScope(Scope.CODES)
-    public JsonArray downloads() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        fetching.downloads()
-                .forEach(download -> rows.add(JsonFactory.object()
-                        .add("batch", download.ref())
-                        .add("file", download.fileName())
-                        .add("job", download.jobId())
-                        .add("rows", download.rowsGiven())
-                        .add("sha256", download.sha256())
-                        .add("by", download.accountName())
-                        .add("at", download.at())));
-        return rows.build();
+    @Operation(operationId = "listDownloads", summary = "List who fetched which codes")
+    public List<CodeDownload> downloads() {
+        return fetching.downloads().stream()
+                .map(one -> new CodeDownload(one.ref(), one.fileName(), one.jobId(), one.rowsGiven(), one.sha256(), one.accountName(), one.at()))
+                .toList();
     }
 
-    /** Creates a link to the file of a finished job; it works once and for half an hour. */
     @POST
     @Path("{job}/links")
     @NeedsScope(Scope.CODES)
+    @Operation(operationId = "createExportLink", summary = "Make a link to an export", description = "It works once, and for half an hour.")
+    @APIResponseSchema(value = ExportLink.class, responseCode = "201")
     public Response link(@PathParam("job") String job) {
         FetchingCodeExports.Linking outcome = fetching.link(job);
         if (outcome instanceof FetchingCodeExports.Linked linked) {
             String href = "/api/v1/exports/links/" + linked.token();
-            return Response.created(URI.create(href))
-                    .entity(JsonFactory.object()
-                            .add("href", href)
-                            .add("expiresAt", linked.expiresAt())
-                            .build())
-                    .build();
+            return Response.created(URI.create(href)).entity(new ExportLink(href, linked.expiresAt())).build();
         } else if (outcome instanceof FetchingCodeExports.TooMany) {
-            return RestProblems.response(new Problem(
-                    409,
-                    "TOO_MANY_LINKS",
-                    "No more links",
+            return RestProblems.response(new Problem(409, "TOO_MANY_LINKS", "No more links",
                     "An export has " + FetchingCodeExports.LINKS_MAX + " links. Ask for the codes again."));
         }
         throw Requests.notFound();
     }
 
-    /** Sends the file; the link then stops working. For an invalid link, the answer does not tell the cause. */
     @GET
     @Path("links/{token}")
     @Produces("*/*")
     @NeedsScope(Scope.CODES)
+    @Operation(operationId = "downloadExport", summary = "Download an export", description = "The link then stops working. For an invalid link, the answer does not tell the cause.")
+    @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "*/*"))
     public Response fetch(@PathParam("token") String token, @Context Request request) {
         if (!request.getMethod().equals(HttpMethod.GET)) {
             // JAX-RS calls this method for HEAD too, which must not use up the link.

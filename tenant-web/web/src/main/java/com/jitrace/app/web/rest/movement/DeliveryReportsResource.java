@@ -1,5 +1,11 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.goods.delivery.DeliveryState;
+import java.util.Optional;
+import com.jitrace.app.web.rest.PlaceFields;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
@@ -7,15 +13,10 @@ import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.delivery.DeliveryDecision;
 import com.jitrace.app.goods.delivery.ReportedPieces;
 import com.jitrace.app.goods.delivery.SettlingDeliveries;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -32,68 +33,46 @@ import java.util.Locale;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class DeliveryReportsResource {
+    public record DeliveryReport(
+            String report, String kind, @Schema(description = "Whether the caller sent the report") boolean sentByUs, String partner, String batch, int first, int last, int count, String unit,
+            DeliveryState state, boolean open, boolean askedBack, @Schema(description = "Whether a decision is on its way to the chain") boolean recording,
+            @Schema(description = "What the caller can decide now") List<DeliveryDecision> decisions, @Schema(description = "Milliseconds since 1970") long time) {
+        static DeliveryReport of(ReportedPieces line) {
+            return new DeliveryReport(line.report(), line.kind(), line.byUs(), line.partner(), line.ref(), line.first(), line.last(), line.count(), line.unit(),
+                    line.state(), line.state().isOpen(), line.askedBack(), line.recording(), List.copyOf(line.decisions()), line.reportedAt());
+        }
+    }
+
+    public record SettlementRequest(String report, @Schema(description = "One of the report's decisions") String decision, Optional<String> region, Optional<String> city) implements PlaceFields {}
+
+    public record SettlementAnswer(DeliveryDecision done, int items, List<Long> submissions) {}
+
     @Inject
     private SettlingDeliveries settling;
 
-    /** The open reports first. Items are counted from 0. */
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public JsonArray all() {
-        JsonArrayBuilder all = JsonFactory.array();
-        settling.all().forEach(line -> all.add(json(line)));
-        return all.build();
+    @Operation(operationId = "listDeliveryReports", summary = "List missing and damaged pieces", description = "Open reports come first.")
+    public List<DeliveryReport> all() {
+        return settling.all().stream().map(DeliveryReport::of).toList();
     }
 
-    private static JsonObjectBuilder json(ReportedPieces line) {
-        JsonArrayBuilder decisions = JsonFactory.array();
-        line.decisions().forEach(decision -> decisions.add(decision.name()));
-        return JsonFactory.object()
-                .add("report", line.report())
-                .add("kind", line.kind())
-                .add("sentByUs", line.byUs())
-                .add("partner", line.partner())
-                .add("batch", line.ref())
-                .add("first", line.first())
-                .add("last", line.last())
-                .add("count", line.count())
-                .add("unit", line.unit())
-                .add("state", line.state().name())
-                .add("open", line.state().isOpen())
-                .add("askedBack", line.askedBack())
-                .add("recording", line.recording())
-                .add("decisions", decisions)
-                .add("time", line.reportedAt());
-    }
-
-    /** {@code {"report":"…","decision":"TAKE_BACK"}}; the list tells which decisions are possible. */
     @POST
     @Path("decisions")
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    public Response decide(JsonObject request) {
-        String named = Requests.text(request, "decision").toUpperCase(Locale.ROOT);
+    @Operation(operationId = "settleDeliveryReport", summary = "Decide about missing or damaged pieces")
+    @APIResponseSchema(value = SettlementAnswer.class, responseCode = "200")
+    public Response decide(SettlementRequest request) {
+        String named = request.decision().toUpperCase(Locale.ROOT);
         DeliveryDecision decision = Arrays.stream(DeliveryDecision.values())
                 .filter(one -> one.name().equals(named))
                 .findFirst()
-                .orElseThrow(() -> Requests.refuse(
-                        "FIELD_FORM",
-                        "The field \"decision\" must be one of " + Arrays.toString(DeliveryDecision.values()) + "."));
-        SettlingDeliveries.Settlement outcome =
-                settling.settle(Requests.text(request, "report"), decision, Requests.where(request));
-        if (outcome instanceof SettlingDeliveries.Settled settled) {
-            JsonArrayBuilder submissions = JsonFactory.array();
-            settled.outboxIds().forEach(submissions::add);
-            return Response.ok(JsonFactory.object()
-                            .add("done", settled.done().name())
-                            .add("items", settled.items())
-                            .add("submissions", submissions)
-                            .build())
-                    .build();
-        }
-        String code = ((SettlingDeliveries.NotSettled) outcome).code();
-        if (code.equals(SettlingDeliveries.UNKNOWN)) {
-            throw Requests.notFound();
-        }
-        return Answers.refused("NOT_DECIDED", "Nothing was decided", List.of(Answers.Fault.of("", code)));
+                .orElseThrow(() -> Requests.wrongForm("decision", "one of " + Arrays.toString(DeliveryDecision.values())));
+        return switch (settling.settle(request.report(), decision, request.where())) {
+            case SettlingDeliveries.Settled settled -> Response.ok(new SettlementAnswer(settled.done(), settled.items(), settled.outboxIds())).build();
+            case SettlingDeliveries.NotSettled not when not.code().equals(SettlingDeliveries.UNKNOWN) -> throw Requests.notFound();
+            case SettlingDeliveries.NotSettled not -> Answers.refused("NOT_DECIDED", "Nothing was decided", List.of(Answers.Fault.of("", not.code())));
+        };
     }
 }

@@ -1,14 +1,16 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.web.rest.Answers;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.BodyLimit;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Remarks;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.goods.fileimport.ImportFile;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.fileimport.RowFault;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
@@ -16,11 +18,6 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.WrittenTime;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonNumber;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonValue;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -30,7 +27,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,139 +38,97 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class ImportsResource {
-    private static final int CREATED = 201;
+    public record ImportReceipt(String id, String act, String sha256, int items, @Schema(description = "Whether it had been recorded before") boolean again, List<Long> submissions) {}
+
+    public record ImportCell(int row, String field, String value) {}
+
+    public record ImportCommit(@Schema(description = "Skips the rows with a fault") Optional<Boolean> leaveOut) {}
 
     @Inject
     private ImportingMovements importing;
 
-    /** The dry run: {@code ?act=ship|receive|sell|return|release|pack}; the header names identify the columns. */
     @POST
-    @Consumes({"text/csv", Remarks.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "readImport", summary = "Make the dry run of a CSV or XLSX file", description = "The names in the header identify the columns.")
+    @APIResponse(responseCode = "201", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response read(
-            @QueryParam("act") @Nullable String act, @QueryParam("zone") @Nullable String zone, byte[] file) {
+            @Parameter(description = "ship, receive, sell, return, release or pack") @QueryParam("act") @Nullable String act, @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable String zone, byte[] file) {
         ImportingMovements.Outcome outcome = importing.read(
                 Optional.ofNullable(act).orElse(""),
                 file,
                 WrittenTime.zone(zone == null ? "" : zone)
-                        .orElseThrow(() -> Requests.refuse(
-                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
+                        .orElseThrow(() -> Requests.refuse("FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
         return outcome instanceof ImportingMovements.DryRun run
-                ? Response.status(CREATED)
-                        .location(URI.create("/api/v1/imports/" + run.id()))
-                        .entity(json(run))
-                        .build()
+                ? Response.created(address(run.id())).entity(ImportDryRun.of(run)).build()
                 : answer(outcome);
     }
 
     @GET
     @Path("{id}")
+    @Operation(operationId = "getImport", summary = "Get a file's rows and faults")
+    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response look(@PathParam("id") String id) {
         return answer(importing.look(id));
     }
 
-    /** Assigns fields to columns, counted from 0: {@code {"code":0,"region":2}}. */
     @POST
     @Path("{id}/columns")
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    public Response map(@PathParam("id") String id, JsonObject request) {
-        Map<String, Integer> chosen = new HashMap<>();
-        for (Map.Entry<String, JsonValue> one : request.entrySet()) {
-            if (!(one.getValue() instanceof JsonNumber)) {
-                throw Requests.refuse("FIELD_FORM", "A column is a whole number from 0.");
-            }
-            chosen.put(one.getKey(), Requests.whole(request, one.getKey()));
-        }
-        return answer(importing.map(id, chosen));
+    @Operation(operationId = "assignImportColumns", summary = "Say which column is what", description = "The body names each field with the number of its column, counted from 0.")
+    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    public Response map(@PathParam("id") String id, Map<String, Integer> columns) {
+        return answer(importing.map(id, columns));
     }
 
-    /** Changes one cell: {@code {"row":7,"field":"region","value":"DE-HH"}}. */
     @POST
     @Path("{id}/cells")
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    public Response mend(@PathParam("id") String id, JsonObject request) {
-        return answer(importing.mend(
-                id,
-                List.of(new ImportingMovements.Cell(
-                        Requests.whole(request, "row"),
-                        Requests.text(request, "field"),
-                        Requests.text(request, "value")))));
+    @Operation(operationId = "changeImportCell", summary = "Change one cell")
+    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    public Response mend(@PathParam("id") String id, ImportCell cell) {
+        return answer(importing.mend(id, List.of(new ImportingMovements.Cell(cell.row(), cell.field(), cell.value()))));
     }
 
     @GET
     @Path("{id}/bad-rows.csv")
     @Produces("text/csv")
+    @Operation(operationId = "getBadImportRows", summary = "Get the rows with faults", description = "After the commit, these are the rows that were left out.")
     public String badRows(@PathParam("id") String id) {
-        Texts texts = Texts.in(Language.ENGLISH);
-        return importing
-                .badRows(id, (fault, file) -> problem(texts, fault, file))
-                .orElseThrow(Requests::notFound);
+        return importing.badRows(id, ImportDryRun::problem).orElseThrow(Requests::notFound);
     }
 
-    /** {@code {"leaveOut":true}} skips the rows with a fault. */
     @POST
     @Path("{id}/commits")
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    public Response commit(@PathParam("id") String id, JsonObject request) {
-        return answer(importing.commit(id, request.getBoolean("leaveOut", false)));
+    @Operation(operationId = "commitImport", summary = "Record a file's rows")
+    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    public Response commit(@PathParam("id") String id, ImportCommit request) {
+        return answer(importing.commit(id, request.leaveOut().orElse(false)));
     }
 
     private static Response answer(ImportingMovements.Outcome outcome) {
-        if (outcome instanceof ImportingMovements.DryRun run) {
-            return Response.ok(json(run)).build();
-        } else if (outcome instanceof ImportingMovements.Receipt receipt) {
-            JsonArrayBuilder submissions = JsonFactory.array();
-            receipt.submissions().forEach(submissions::add);
-            return Response.accepted(JsonFactory.object()
-                            .add("id", receipt.id())
-                            .add("act", receipt.act())
-                            .add("sha256", receipt.fileHash())
-                            .add("items", receipt.items())
-                            .add("again", receipt.again())
-                            .add("submissions", submissions)
-                            .build())
-                    .location(URI.create("/api/v1/imports/" + receipt.id()))
-                    .build();
-        }
-        String code = ((ImportingMovements.NotTaken) outcome).code();
-        if (code.equals("movements.unknown")) {
-            throw Requests.notFound();
-        }
-        return Remarks.notImported(code, ((ImportingMovements.NotTaken) outcome).why());
+        return switch (outcome) {
+            case ImportingMovements.DryRun run -> Response.ok(ImportDryRun.of(run)).build();
+            case ImportingMovements.Receipt receipt ->
+                Response.accepted(new ImportReceipt(receipt.id(), receipt.act(), receipt.fileHash(), receipt.items(), receipt.again(), receipt.submissions()))
+                        .location(address(receipt.id()))
+                        .build();
+            case ImportingMovements.NotTaken not when not.code().equals("movements.unknown") -> throw Requests.notFound();
+            case ImportingMovements.NotTaken not -> Answers.notImported(not.code(), not.why());
+        };
     }
 
-    private static String problem(Texts texts, RowFault fault, ImportFile file) {
-        return fault.sentence(texts, file, party -> party);
-    }
-
-    private static JsonObject json(ImportingMovements.DryRun run) {
-        Texts texts = Texts.in(Language.ENGLISH);
-        JsonArrayBuilder faults = JsonFactory.array();
-        for (RowFault fault : run.faults()) {
-            faults.add(JsonFactory.object()
-                    .add("row", fault.row())
-                    .add("line", run.file().table().line(fault.row()))
-                    .add("column", fault.column())
-                    .add("value", fault.value())
-                    .add("code", fault.code())
-                    .add("problem", problem(texts, fault, run.file()))
-                    .add("suggestion", fault.suggestion()));
-        }
-        JsonObjectBuilder columns = JsonFactory.object();
-        run.file().columns().forEach((field, at) -> columns.add(field.written(), at));
-        return JsonFactory.object()
-                .add("id", run.id())
-                .add("act", run.act())
-                .add("sha256", run.fileHash())
-                .add("rows", run.file().rows().size())
-                .add("good", run.good())
-                .add("columns", columns)
-                .add("faults", faults)
-                .add("notes", Remarks.notes(run.preview().notes()))
-                .build();
+    private static URI address(String id) {
+        return URI.create("/api/v1/imports/" + id);
     }
 }

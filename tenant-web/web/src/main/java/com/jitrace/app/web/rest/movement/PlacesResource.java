@@ -1,17 +1,16 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.web.rest.Requests;
+import jakarta.validation.constraints.DecimalMin;
+import jakarta.validation.constraints.DecimalMax;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonNumber;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -34,57 +33,44 @@ import org.jspecify.annotations.Nullable;
 public class PlacesResource {
     private static final int TEXT_CHARACTERS_MAX = 80;
 
-    /** Cities with this name, with their regions. */
-    @GET
-    public JsonArray cities(@QueryParam("city") @Nullable String city) {
-        return cities(Cities.named(shortened(city)));
+    public record FoundCity(String city, String country, @Schema(description = "ISO 3166-2") String region, @Schema(description = "City and region in English") String name) {
+        static FoundCity of(Cities.City city) {
+            return new FoundCity(city.name(), city.country(), city.region(), city.where(Language.ENGLISH));
+        }
     }
 
-    /**
-     * Regions whose name, code or country begins with the text: {@code [{"code","name"}]}, at most twelve, named in the language of the
-     * Accept-Language header.
-     */
+    public record FoundRegion(@Schema(description = "ISO 3166-2") String code, String name) {}
+
+    public record Coordinates(
+            @DecimalMin(value = "-90", message = "degrees from -90 to 90") @DecimalMax(value = "90", message = "degrees from -90 to 90") double lat,
+            @DecimalMin(value = "-180", message = "degrees from -180 to 180") @DecimalMax(value = "180", message = "degrees from -180 to 180") double lon) {}
+
+    @GET
+    @Operation(operationId = "findCitiesByName", summary = "Find the cities of a name")
+    public List<FoundCity> cities(@QueryParam("city") @Nullable String city) {
+        return Cities.named(shortened(city)).stream().map(FoundCity::of).toList();
+    }
+
     @GET
     @Path("regions")
-    public JsonArray regions(
-            @QueryParam("text") @Nullable String text, @HeaderParam("Accept-Language") @Nullable String languages) {
+    @Operation(operationId = "findRegions", summary = "Find regions", description = "At most twelve, named in the language of the header Accept-Language.")
+    public List<FoundRegion> regions(@Parameter(description = "The beginning of a region's name, code or country") @QueryParam("text") @Nullable String text, @HeaderParam("Accept-Language") @Nullable String languages) {
         Language language = Language.choose(Optional.empty(), Optional.ofNullable(languages));
-        JsonArrayBuilder all = JsonFactory.array();
-        Regions.proposals(shortened(text), language)
-                .forEach(region ->
-                        all.add(JsonFactory.object().add("code", region.code()).add("name", region.name())));
-        return all.build();
+        return Regions.proposals(shortened(text), language).stream()
+                .map(region -> new FoundRegion(region.code(), region.name()))
+                .toList();
     }
 
-    /** The city nearest to {@code {"lat":…,"lon":…}} in degrees. The coordinates are in the body, because addresses are logged. */
     @POST
     @Path("nearest")
     @Consumes("application/json")
-    public JsonArray nearest(JsonObject request) {
-        double latitude = degrees(request, "lat", 90);
-        double longitude = degrees(request, "lon", 180);
-        return cities(Cities.nearest(latitude, longitude).stream().toList());
+    @Operation(operationId = "findNearestCity", summary = "Find the city nearest to coordinates", description = "The coordinates are in the body, because addresses are logged. They are not kept.")
+    public List<FoundCity> nearest(Coordinates point) {
+        return Cities.nearest(point.lat(), point.lon()).stream().map(FoundCity::of).toList();
     }
 
     private static String shortened(@Nullable String text) {
         String given = text == null ? "" : text.strip();
         return given.substring(0, Math.min(TEXT_CHARACTERS_MAX, given.length()));
-    }
-
-    private static double degrees(JsonObject request, String field, double max) {
-        if (request.get(field) instanceof JsonNumber number && Math.abs(number.doubleValue()) <= max) {
-            return number.doubleValue();
-        }
-        throw Requests.refuse("FIELD_FORM", "The field \"" + field + "\" must be degrees up to " + max + ".");
-    }
-
-    private static JsonArray cities(List<Cities.City> found) {
-        JsonArrayBuilder all = JsonFactory.array();
-        found.forEach(city -> all.add(JsonFactory.object()
-                .add("city", city.name())
-                .add("country", city.country())
-                .add("region", city.region())
-                .add("name", city.where(Language.ENGLISH))));
-        return all.build();
     }
 }

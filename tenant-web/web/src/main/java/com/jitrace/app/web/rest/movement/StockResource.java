@@ -1,34 +1,41 @@
 package com.jitrace.app.web.rest.movement;
 
+import jakarta.ws.rs.BeanParam;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.goods.custody.GoodsAtHand;
-import com.jitrace.app.goods.delivery.Discrepancy;
 import com.jitrace.app.goods.delivery.ReceivingGoods;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Goods that this organisation holds, expects and has sent; units by id or SSCC. */
 @Path("")
 @Produces("application/json")
 @RequestScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
 public class StockResource {
+    public record Stock(List<ItemRange> stock, List<ItemRange> incoming, List<ItemRange> underWay) {}
+
+    @Schema(description = "A case or pallet")
+    public record UnitAnswer(String unit, String sscc, @Schema(description = "The party that holds it") String custodian, @Schema(description = "The party that it is on its way to, or empty") String addressee,
+            @Schema(description = "The unit that it is in, or empty") String inside, int items, List<ItemRange> contents, @Schema(description = "The units in it") List<String> units, List<UnitStep> journey) {}
+
+    public record UnitStep(String act, String by, String to, String region, @Schema(description = "Milliseconds since 1970") long time, @Schema(description = "Its position in the chain's log") long entry) {}
+
+    public record StoredDiscrepancy(String kind, String subject, int items, String decided, @Schema(description = "Milliseconds since 1970") long time) {}
+
     @Inject
     private GoodsAtHand goods;
 
@@ -37,86 +44,36 @@ public class StockResource {
 
     @GET
     @Path("stock")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public Response stock(@QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
-        Slice slice = Slice.of("stock", offset, limit, GoodsAtHand.ROWS_MAX);
-        JsonArrayBuilder underWay = JsonFactory.array();
-        slice.read(goods::underWay)
-                .forEach(sent -> underWay.add(lot(sent.lot())
-                        .add("to", sent.to())
-                        .add("since", sent.since())
-                        .add("late", sent.late())));
-        JsonObject lists = JsonFactory.object()
-                .add("stock", lots(slice.read(goods::stock)))
-                .add("incoming", lots(slice.read(goods::incoming)))
-                .add("underWay", underWay)
-                .build();
-        return slice.answer(
-                lists,
-                lists.values().stream()
-                        .mapToInt(list -> list.asJsonArray().size())
-                        .max()
-                        .orElse(0));
+    @Operation(operationId = "getStock", summary = "List goods in stock, incoming and under way", description = "Each list has up to 500 rows. For filters, see /goods.")
+    @APIResponseSchema(value = Stock.class, responseCode = "200")
+    public Response stock(@BeanParam Slice slice) {
+        int rowsMax = GoodsAtHand.ROWS_MAX;
+        Stock all = new Stock(
+                ItemRange.of(slice.read(rowsMax, goods::stock)),
+                ItemRange.of(slice.read(rowsMax, goods::incoming)),
+                slice.read(rowsMax, goods::underWay).stream().map(ItemRange::underWay).toList());
+        int longest = Math.max(all.stock().size(), Math.max(all.incoming().size(), all.underWay().size()));
+        return slice.answer(rowsMax, all, longest);
     }
 
     @GET
     @Path("units/{id}")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public JsonObject unit(@PathParam("id") String id) {
+    @Operation(operationId = "getUnit", summary = "Get a case or pallet")
+    public UnitAnswer unit(@Parameter(description = "Its id or SSCC") @PathParam("id") String id) {
         GoodsAtHand.UnitView view = goods.unit(id).orElseThrow(Requests::notFound);
-        JsonArrayBuilder journey = JsonFactory.array();
-        view.journey()
-                .forEach(step -> journey.add(JsonFactory.object()
-                        .add("act", step.act())
-                        .add("by", step.author())
-                        .add("to", step.toParty())
-                        .add("region", view.region(step))
-                        .add("time", step.blockTime())
-                        .add("entry", step.leafIndex())));
-        return JsonFactory.object()
-                .add("unit", view.unit().id())
-                .add("sscc", view.sscc())
-                .add("custodian", view.unit().custody().custodian())
-                .add("addressee", view.unit().custody().addressee())
-                .add("inside", view.unit().inside())
-                .add("items", view.count())
-                .add("contents", lots(view.contents()))
-                .add("units", JsonFactory.array(view.units()))
-                .add("journey", journey)
-                .build();
+        return new UnitAnswer(view.unit().id(), view.sscc(), view.unit().custody().custodian(), view.unit().custody().addressee(), view.unit().inside(),
+                view.count(), ItemRange.of(view.contents()), view.units(),
+                view.journey().stream()
+                        .map(step -> new UnitStep(step.act(), step.author(), step.toParty(), view.region(step), step.blockTime(), step.leafIndex()))
+                        .toList());
     }
 
     @GET
     @Path("receipts/discrepancies")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    public JsonArray discrepancies() {
-        JsonArrayBuilder all = JsonFactory.array();
-        for (Discrepancy one : receiving.discrepancies()) {
-            all.add(JsonFactory.object()
-                    .add("kind", one.kind())
-                    .add("subject", one.subject())
-                    .add("items", one.items())
-                    .add("decided", one.decided())
-                    .add("time", one.createdAt()));
-        }
-        return all.build();
-    }
-
-    private static JsonArrayBuilder lots(List<GoodsAtHand.Lot> lots) {
-        JsonArrayBuilder all = JsonFactory.array();
-        lots.forEach(lot -> all.add(lot(lot)));
-        return all;
-    }
-
-    private static JsonObjectBuilder lot(GoodsAtHand.Lot lot) {
-        return JsonFactory.object()
-                .add("batch", lot.ref())
-                .add("first", lot.first())
-                .add("last", lot.last())
-                .add("count", lot.count())
-                .add("status", lot.status())
-                .add("place", lot.place())
-                .add("unit", lot.unit())
-                .add("sscc", lot.sscc());
+    @Operation(operationId = "listDiscrepancies", summary = "List differences found in deliveries")
+    public List<StoredDiscrepancy> discrepancies() {
+        return receiving.discrepancies().stream()
+                .map(one -> new StoredDiscrepancy(one.kind(), one.subject(), one.items(), one.decided(), one.createdAt()))
+                .toList();
     }
 }

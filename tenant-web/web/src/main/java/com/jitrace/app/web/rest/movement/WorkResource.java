@@ -1,6 +1,8 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.json.JsonFactory;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -8,8 +10,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -20,6 +20,10 @@ import jakarta.ws.rs.Produces;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class WorkResource {
+    public record Workplace(String account, String name, String organisation, @Schema(description = "To whom the caller can ship") List<Receiver> receivers) {}
+
+    public record Receiver(String party, String name) {}
+
     @Inject
     private CurrentUser user;
 
@@ -27,17 +31,10 @@ public class WorkResource {
     private Partners partners;
 
     @GET
-    public JsonObject read() {
+    @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
+    public Workplace read() {
         SignedIn who = user.required();
-        JsonArrayBuilder receivers = JsonFactory.array();
-        partners.addressees(who.organisation())
-                .forEach(one -> receivers.add(
-                        JsonFactory.object().add("party", one.party()).add("name", one.name())));
-        return JsonFactory.object()
-                .add("account", who.accountId())
-                .add("name", who.displayName())
-                .add("organisation", who.organisationName())
-                .add("receivers", receivers)
-                .build();
+        return new Workplace(who.accountId(), who.displayName(), who.organisationName(),
+                partners.addressees(who.organisation()).stream().map(one -> new Receiver(one.party(), one.name())).toList());
     }
 }
