@@ -204,58 +204,39 @@ public final class Ledger {
     }
 
     private static void apply(Context at, Statement statement) {
-        if (statement instanceof Movement movement) {
-            Movements.move(at, movement);
-        } else if (statement instanceof Packing packing) {
-            Packings.pack(at, packing);
-        } else if (statement instanceof Building building) {
-            Parts.build(at, building);
-        } else if (statement instanceof Stock stock) {
-            Parts.flow(at, stock);
-        } else if (statement instanceof Ownership ownership) {
-            Owners.pass(at, ownership);
-        } else if (statement instanceof Recalling recalling) {
-            Recalls.mark(at, recalling);
-        } else if (statement instanceof Declaration declaration) {
-            declare(at, declaration);
-        } else if (statement instanceof Governed governed) {
-            govern(at, governed);
-        } else {
-            Validators.accuse(at, (Evidence) statement);
+        switch (statement) {
+            case Movement movement -> Movements.move(at, movement);
+            case Packing packing -> Packings.pack(at, packing);
+            case Building building -> Parts.build(at, building);
+            case Stock stock -> Parts.flow(at, stock);
+            case Ownership ownership -> Owners.pass(at, ownership);
+            case Recalling recalling -> Recalls.mark(at, recalling);
+            case Declaration declaration -> declare(at, declaration);
+            case Governed governed -> govern(at, governed);
+            case Evidence evidence -> Validators.accuse(at, evidence);
         }
     }
 
     private static void declare(Context at, Declaration statement) {
-        if (statement instanceof Issue issue) {
-            Catalogue.issue(at, issue);
-        } else if (statement instanceof Product product) {
-            Catalogue.describe(at, product);
-        } else if (statement instanceof Lot lot) {
-            Catalogue.open(at, lot);
-        } else if (statement instanceof Authorise grant) {
-            Authorisations.grant(at, grant);
-        } else if (statement instanceof Revoke revoke) {
-            Authorisations.revoke(at, revoke);
-        } else {
-            Governance.vetoKey(at, (KeyVeto) statement);
+        switch (statement) {
+            case Issue issue -> Catalogue.issue(at, issue);
+            case Product product -> Catalogue.describe(at, product);
+            case Lot lot -> Catalogue.open(at, lot);
+            case Authorise grant -> Authorisations.grant(at, grant);
+            case Revoke revoke -> Authorisations.revoke(at, revoke);
+            case KeyVeto veto -> Governance.vetoKey(at, veto);
         }
     }
 
     private static void govern(Context at, Governed statement) {
-        if (statement instanceof Party party) {
-            Governance.join(at, party);
-        } else if (statement instanceof PartyChange change) {
-            Governance.change(at, change);
-        } else if (statement instanceof NewKey added) {
-            Governance.addKey(at, added);
-        } else if (statement instanceof KeyRevocation revocation) {
-            Governance.revokeKey(at, revocation);
-        } else if (statement instanceof Licence licence) {
-            Governance.license(at, licence);
-        } else if (statement instanceof OperatorsChange change) {
-            Governance.change(at, change);
-        } else {
-            Validators.change(at, (ValidatorChange) statement);
+        switch (statement) {
+            case Party party -> Governance.join(at, party);
+            case PartyChange change -> Governance.change(at, change);
+            case NewKey added -> Governance.addKey(at, added);
+            case KeyRevocation revocation -> Governance.revokeKey(at, revocation);
+            case Licence licence -> Governance.license(at, licence);
+            case OperatorsChange change -> Governance.change(at, change);
+            case ValidatorChange change -> Validators.change(at, change);
         }
     }
 }
