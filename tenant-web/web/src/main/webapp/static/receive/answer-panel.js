@@ -1,0 +1,36 @@
+// Draws the large answer to the latest scan, and the counts below it.
+
+export function createAnswerPanel(wording, playSound) {
+  const panel = document.getElementById('answer');
+
+  function draw(style, sign, heading, sentences) {
+    panel.className = `answer ${style}`;
+    panel.querySelector('.sign').textContent = sign;
+    panel.querySelector('h2').textContent = heading;
+    panel
+      .querySelector('ul')
+      .replaceChildren(...sentences.map(textContent => Object.assign(document.createElement('li'), { textContent })));
+  }
+
+  function count(decision, change) {
+    const counter = document.getElementById(`count-${decision}`);
+    if (counter) counter.textContent = String(Number(counter.textContent) + change);
+  }
+
+  function show(scan, result) {
+    panel.dataset.decision = result.decision;
+    panel.dataset.code = scan.code;
+    draw(result.decision, wording.sign(result), wording.heading(result), wording.sentences(result));
+    panel.querySelector('.code').textContent = wording.title(scan, result);
+    if (!wording.awaitsSample(result)) count(result.decision, 1);
+    playSound(result.decision);
+  }
+
+  /** Shows a problem that is not a decision about a part. */
+  function warn(sentence) {
+    panel.dataset.decision = '';
+    draw('QUARANTINE', '!', sentence, []);
+  }
+
+  return { show, warn, count };
+}
