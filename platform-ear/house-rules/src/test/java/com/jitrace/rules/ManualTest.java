@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /** The manual leads nowhere wrong, speaks of today, and its tables say what the code says. */
 class ManualTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Set<String> LEFT_OUT = Set.of("target", "target-t", ".git", "work", ".idea", "vectors");
+    private static final Set<String> LEFT_OUT =
+            Set.of("target", "target-t", ".git", "work", ".idea", "vectors", "node_modules");
     private static final Set<String> TEXT = Set.of(
             "java", "md", "xml", "xhtml", "js", "css", "properties", "sh", "py", "txt", "csv", "run", "yml", "go");
 
