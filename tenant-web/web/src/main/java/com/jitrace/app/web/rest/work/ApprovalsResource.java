@@ -1,21 +1,17 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonValue;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -24,6 +20,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Requests under the two-person rule that the signed-in user made or can decide. */
 @Path("approvals")
@@ -31,37 +30,56 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ApprovalsResource {
+    @Schema(description = "A request that a second person must decide")
+    public record ApprovalAnswer(
+            String id,
+            String kind,
+            @Schema(description = "What it is about, for example the reference of a batch") String subject,
+            @Schema(description = "What is asked for; the fields depend on the kind") JsonObject content,
+            ApprovalRequest.State state,
+            @Schema(description = "A person's name") String askedBy,
+            @Schema(description = "Milliseconds since 1970") long askedAt,
+            @Schema(description = "A person's name; empty while it waits") String decidedBy,
+            @Schema(description = "Milliseconds since 1970, or 0") long decidedAt,
+            @Schema(description = "job: or submission: and its id; empty while it waits and when it was declined") String outcome) {
+
+        static ApprovalAnswer of(ApprovalRequest request) {
+            return new ApprovalAnswer(
+                    request.id(), request.kind(), request.subject(), JsonFactory.read(request.content().toString()), request.state(),
+                    request.askedByName(), request.askedAt(), request.decidedByName(), request.decidedAt(), request.outcome());
+        }
+    }
+
+    public record ApprovalDecision(@Schema(description = "false declines the request") boolean approve) {}
+
     @Inject
     private TwoPersons twoPersons;
 
     @GET
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        twoPersons.all().forEach(request -> rows.add(json(request)));
-        return rows.build();
+    @Operation(operationId = "listApprovals", summary = "List requests that need two people", description = "Those that the caller made or can decide, among the organisation's newest " + TwoPersons.ROWS_MAX + ".")
+    public List<ApprovalAnswer> all() {
+        return twoPersons.all().stream().map(ApprovalAnswer::of).toList();
     }
 
     @GET
     @Path("{id}")
-    public JsonObject one(@PathParam("id") String id) {
-        return twoPersons.find(id).map(request -> json(request).build()).orElseThrow(Requests::notFound);
+    @Operation(operationId = "getApproval", summary = "Get a request that needs two people")
+    public ApprovalAnswer one(@PathParam("id") String id) {
+        return twoPersons.find(id).map(ApprovalAnswer::of).orElseThrow(Requests::notFound);
     }
 
-    /** {@code {"approve":true|false}}; an approved request is executed at once, or becomes a job or a submission, as "outcome" tells. */
     @POST
     @Path("{id}/decisions")
     @Consumes("application/json")
-    public Response decide(@PathParam("id") String id, JsonObject decision) {
-        JsonValue approve = decision.get("approve");
-        if (approve != JsonValue.TRUE && approve != JsonValue.FALSE) {
-            throw Requests.refuse("FIELD_FORM", "The field \"approve\" must be true or false.");
-        }
-        return answer(twoPersons.decide(id, approve == JsonValue.TRUE));
+    @Operation(operationId = "decideApproval", summary = "Approve or decline a request", description = "Not for the person who made it. An approved request is executed at once, or becomes a job or a submission, as outcome tells.")
+    @APIResponseSchema(value = ApprovalAnswer.class, responseCode = "200")
+    public Response decide(@PathParam("id") String id, ApprovalDecision decision) {
+        return answer(twoPersons.decide(id, decision.approve()));
     }
 
     private static Response answer(TwoPersons.Decision decision) {
         if (decision instanceof TwoPersons.Decided decided) {
-            return Response.ok(json(decided.request()).build()).build();
+            return Response.ok(ApprovalAnswer.of(decided.request())).build();
         } else if (decision instanceof TwoPersons.Hindered hindered) {
             return Answers.refused(
                     "HINDERED",
@@ -78,19 +96,5 @@ public class ApprovalsResource {
                     "The request is " + already.request().state() + " since before."));
         }
         throw Requests.notFound();
-    }
-
-    private static JsonObjectBuilder json(ApprovalRequest request) {
-        return JsonFactory.object()
-                .add("id", request.id())
-                .add("kind", request.kind())
-                .add("subject", request.subject())
-                .add("content", JsonFactory.read(request.content().toString()))
-                .add("state", request.state().name())
-                .add("askedBy", request.askedByName())
-                .add("askedAt", request.askedAt())
-                .add("decidedBy", request.decidedByName())
-                .add("decidedAt", request.decidedAt())
-                .add("outcome", request.outcome());
     }
 }

@@ -1,15 +1,14 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.insight.feed.FollowingEvents;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -18,6 +17,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /** The event log of the signed-in organisation, for programs that follow it. */
@@ -28,33 +30,35 @@ import org.jspecify.annotations.Nullable;
 public class EventsResource {
     private static final int EVENTS_MAX = 500;
 
+    public record EventPage(List<EventAnswer> events, @Schema(description = "Send it as after with the next request") long next) {}
+
+    @Schema(description = "Something that happened to the organisation")
+    public record EventAnswer(
+            @Schema(description = "Rises with gaps") long number,
+            @Schema(description = "Like entry.sell; ignore types that you do not know") String type,
+            @Schema(description = "Identifies the event among those of its type") String key,
+            @Schema(description = "Milliseconds since 1970") long at,
+            @Schema(description = "The fields depend on the type") JsonObject data) {
+
+        static EventAnswer of(StoredEvent event) {
+            return new EventAnswer(event.number(), event.type(), event.key(), event.happenedAt(), JsonFactory.read(event.data()));
+        }
+    }
+
     @Inject
     private FollowingEvents following;
 
-    /** The events after a number, oldest first; {@code "next"} is the number to ask for next time. */
     @GET
-    public JsonObject after(
-            @QueryParam("after") @DefaultValue("0") String after,
-            @QueryParam("type") Set<String> types,
-            @QueryParam("limit") @Nullable String limit) {
+    @Operation(operationId = "listEvents", summary = "List what happened after a number", description = "Oldest first.")
+    public EventPage after(
+            @QueryParam("after") @DefaultValue("0") @Parameter(description = "0, or next of the last answer") String after,
+            @QueryParam("type") @Parameter(description = "Only events of this type; may be repeated") Set<String> types,
+            @QueryParam("limit") @Parameter(description = "Fewer events than " + EVENTS_MAX) @Nullable String limit) {
         if (!after.matches("[0-9]{1,18}")) {
             throw Requests.refuse("FIELD_FORM", "The parameter \"after\" must be 0, or \"next\" of the last answer.");
         }
-        List<StoredEvent> events = following.list(Long.parseLong(after), types, Slice.rows(limit, EVENTS_MAX));
-        JsonArrayBuilder rows = JsonFactory.array();
-        events.forEach(event -> rows.add(JsonFactory.object()
-                .add("number", event.number())
-                .add("type", event.type())
-                .add("key", event.key())
-                .add("at", event.happenedAt())
-                .add("data", JsonFactory.read(event.data()))));
-        return JsonFactory.object()
-                .add("events", rows)
-                .add(
-                        "next",
-                        events.isEmpty()
-                                ? Long.parseLong(after)
-                                : events.getLast().number())
-                .build();
+        long last = Long.parseLong(after);
+        List<StoredEvent> events = following.list(last, types, Slice.rows(limit, EVENTS_MAX));
+        return new EventPage(events.stream().map(EventAnswer::of).toList(), events.isEmpty() ? last : events.getLast().number());
     }
 }

@@ -1,31 +1,40 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobHistory;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.Downloads;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.headers.Header;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.jspecify.annotations.Nullable;
 
 /** Jobs of the signed-in organisation. */
 @Path("jobs")
@@ -36,7 +45,9 @@ public class JobsResource {
     @Inject
     private Jobs jobs;
 
-    /** The jobs, newest first. */
+    @Inject
+    private JobHistory history;
+
     @GET
     @Allowed({
         Role.OPERATOR,
@@ -47,13 +58,16 @@ public class JobsResource {
         Role.CLERK,
         Role.AUDITOR
     })
-    public JsonArray newest() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        jobs.newest().forEach(job -> rows.add(json(job)));
-        return rows.build();
+    @Operation(operationId = "listJobs", summary = "List jobs", description = "Newest first, " + Jobs.ROWS_MAX + " in an answer.")
+    @APIResponse(
+            responseCode = "200",
+            headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
+            content = @Content(schema = @Schema(implementation = JobAnswer[].class)))
+    public Response newest(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
+        List<Job> rows = before == null ? jobs.newest() : history.page(before).orElseThrow(OlderRows::unknownRow);
+        return OlderRows.answer(rows.stream().map(JobAnswer::of).toList(), Jobs.ROWS_MAX, last -> "jobs?before=" + last.id());
     }
 
-    /** The state WAITING, RUNNING, DONE, FAILED or CANCELLED, with progress and result. */
     @GET
     @Path("{id}")
     @Allowed({
@@ -65,14 +79,17 @@ public class JobsResource {
         Role.CLERK,
         Role.AUDITOR
     })
-    public JsonObject one(@PathParam("id") String id) {
-        return jobs.find(id).map(job -> json(job).build()).orElseThrow(Requests::notFound);
+    @Operation(operationId = "getJob", summary = "Get a job's state, progress and result")
+    public JobAnswer one(@PathParam("id") String id) {
+        return jobs.find(id).map(JobAnswer::of).orElseThrow(Requests::notFound);
     }
 
     @POST
     @Path("{id}/cancellations")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     @NeedsScope(Scope.CODES)
+    @Operation(operationId = "cancelJob", summary = "Cancel a job", description = "For whoever started it, and for administrators. A job that has ended answers 409 JOB_OVER.")
+    @APIResponseSchema(value = JobAnswer.class, responseCode = "202")
     public Response cancel(@PathParam("id") String id) {
         Jobs.Cancelling outcome = jobs.cancel(id);
         if (outcome instanceof Jobs.Cancelled || outcome instanceof Jobs.Stopping) {
@@ -89,10 +106,11 @@ public class JobsResource {
         throw Requests.notFound();
     }
 
-    /** The result file of a job, until it is deleted. */
     @GET
     @Path("{id}/result")
     @Produces("*/*")
+    @Operation(operationId = "downloadJobResult", summary = "Download a job's file", description = "Until the file is deleted.")
+    @APIResponse(responseCode = "200", description = "The file, with its own media type", content = @Content(mediaType = "*/*"))
     public Response result(@PathParam("id") String id) {
         return jobs.result(id).map(Downloads::stream).orElseThrow(Requests::notFound);
     }

@@ -1,23 +1,28 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.web.security.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.headers.Header;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.jspecify.annotations.Nullable;
 
 /** The unseen notifications of the signed-in account. */
 @Path("notices")
@@ -25,6 +30,14 @@ import jakarta.ws.rs.core.Response;
 @RequestScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class NoticesResource {
+    public record NotificationAnswer(
+            long id,
+            @Schema(description = "What happened, as a stable code") String kind,
+            @Schema(description = "What it is about; the meaning depends on the kind") String argument,
+            @Schema(description = "Milliseconds since 1970") long toldAt) {}
+
+    public record NotificationsSeen(@Schema(description = "The id of a notification") long upTo) {}
+
     @Inject
     private Notifications notices;
 
@@ -38,24 +51,24 @@ public class NoticesResource {
         Role.CLERK,
         Role.AUDITOR
     })
-    public JsonArray unseen() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        notices.unseen()
-                .forEach(notice -> rows.add(JsonFactory.object()
-                        .add("id", notice.id())
-                        .add("kind", notice.kind())
-                        .add("argument", notice.argument())
-                        .add("toldAt", notice.toldAt())));
-        return rows.build();
+    @Operation(operationId = "listNotifications", summary = "List unseen notifications", description = "Newest first, " + Notifications.ROWS_MAX + " in an answer.")
+    @APIResponse(
+            responseCode = "200",
+            headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
+            content = @Content(schema = @Schema(implementation = NotificationAnswer[].class)))
+    public Response unseen(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
+        List<NotificationAnswer> rows = notices.unseenBefore(OlderRows.before(before)).stream()
+                .map(notice -> new NotificationAnswer(notice.id(), notice.kind(), notice.argument(), notice.toldAt()))
+                .toList();
+        return OlderRows.answer(rows, Notifications.ROWS_MAX, last -> "notices?before=" + last.id());
     }
 
-    /** Marks all notifications up to this id as seen: {@code {"upTo":17}}. */
     @POST
     @Path("seen")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public Response seen(JsonObject request) {
-        notices.seen(Requests.longWhole(request, "upTo", Long.MAX_VALUE));
-        return Response.noContent().build();
+    @Operation(operationId = "markNotificationsSeen", summary = "Mark notifications as seen", description = "The newest " + Notifications.ROWS_MAX + " unseen ones up to and including this id.")
+    public void seen(NotificationsSeen request) {
+        notices.seen(request.upTo());
     }
 }

@@ -1,116 +1,90 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxHistory;
 import com.jitrace.app.sync.outbox.OutboxRow;
-import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.work.SubmissionAnswer.SubmissionState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.headers.Header;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
-/** The records that the signed-in organisation sent to the chain, and the state of its read model. */
-@Path("")
+/** The records that the signed-in organisation sent to the chain. */
+@Path("submissions")
 @Produces("application/json")
 @RequestScoped
-@Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+@Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
 public class SubmissionsResource {
-    private static final int NEWEST = 100;
+    private static final int ROWS_MAX = 100;
 
     @Inject
     private Outbox outbox;
 
     @Inject
-    private ReadModel model;
-
-    @Inject
-    private Projector projector;
-
-    @Inject
-    private Databases databases;
+    private OutboxHistory history;
 
     @Inject
     private CurrentUser user;
 
-    /** The submissions, newest first. */
     @GET
-    @Path("submissions")
-    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
-    public JsonArray newest(@QueryParam("limit") @Nullable String limit) {
-        JsonArrayBuilder rows = JsonFactory.array();
-        outbox.newest(user.required().organisation(), Slice.rows(limit, NEWEST)).forEach(row -> rows.add(json(row)));
-        return rows.build();
+    @Operation(operationId = "listSubmissions", summary = "List what was sent to the chain", description = "Newest first, " + ROWS_MAX + " in an answer.")
+    @APIResponse(
+            responseCode = "200",
+            headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
+            content = @Content(schema = @Schema(implementation = SubmissionAnswer[].class)))
+    public Response newest(
+            @QueryParam("state") @Parameter(description = "Only those in this state", schema = @Schema(implementation = SubmissionState.class)) @Nullable String state,
+            @QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before,
+            @QueryParam("limit") @Parameter(description = "Fewer rows than " + ROWS_MAX) @Nullable String limit) {
+        int rowsMax = Slice.rows(limit, ROWS_MAX);
+        List<SubmissionAnswer> rows = history.before(user.required().organisation(), OlderRows.before(before), states(state), rowsMax).stream()
+                .map(row -> SubmissionAnswer.of(row, Optional.empty()))
+                .toList();
+        String same = (state == null ? "" : "&state=" + state) + (rowsMax < ROWS_MAX ? "&limit=" + rowsMax : "");
+        return OlderRows.answer(rows, rowsMax, last -> "submissions?before=" + last.id() + same);
     }
 
-    /** The state WAITING, FINAL with its height, or REFUSED with the chain's coded reason and what to do. */
+    private static List<OutboxRow.State> states(@Nullable String wanted) {
+        List<OutboxRow.State> states = Stream.of(OutboxRow.State.values())
+                .filter(state -> wanted == null || SubmissionState.of(state).name().equals(wanted))
+                .toList();
+        if (states.isEmpty()) {
+            throw Requests.refuse("FILTER", "The filter \"state\" must be WAITING, FINAL or REFUSED.");
+        }
+        return states;
+    }
+
     @GET
-    @Path("submissions/{id}")
-    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
-    public JsonObject one(@PathParam("id") String id, @Context UriInfo address) {
+    @Path("{id}")
+    @Operation(operationId = "getSubmission", summary = "Get the state of a submission", description = "WAITING, FINAL with its height, or REFUSED with the chain's reason and what to do.")
+    public SubmissionAnswer one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
         if (!id.matches("[0-9]{1,18}")) {
             throw Requests.notFound();
         }
-        return outbox.find(user.required().organisation(), Long.parseLong(id))
-                .map(row -> json(row)
-                        .add("advice", row.advice(Texts.in(Requests.language(address))))
-                        .build())
-                .orElseThrow(Requests::notFound);
-    }
-
-    /** The last projected block of the read model, and the digest of its rows. */
-    @GET
-    @Path("readmodel")
-    public JsonObject readModel() {
-        return describe(user.required().organisation()).build();
-    }
-
-    /** Deletes the organisation's read model and projects it again from the first block. */
-    @POST
-    @Path("readmodel/rebuild")
-    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
-    public JsonObject rebuild() {
-        OrganisationId organisation = user.required().organisation();
-        projector.rebuild(organisation);
-        return describe(organisation).build();
-    }
-
-    private JsonObjectBuilder describe(OrganisationId organisation) {
-        long height =
-                databases.of(organisation, session -> model.cursor(session).height());
-        return JsonFactory.object().add("height", height).add("digest", model.digest(organisation));
-    }
-
-    private static JsonObjectBuilder json(OutboxRow row) {
-        String state = row.state() == OutboxRow.State.SUBMITTED
-                ? OutboxRow.State.WAITING.name()
-                : row.state().name();
-        return JsonFactory.object()
-                .add("id", row.id())
-                .add("subject", row.subject())
-                .add("state", state)
-                .add("reason", row.reason())
-                .add("detail", row.detail())
-                .add("height", row.height())
-                .add("createdAt", row.createdAt());
+        OutboxRow row = outbox.find(user.required().organisation(), Long.parseLong(id)).orElseThrow(Requests::notFound);
+        return SubmissionAnswer.of(row, Optional.of(row.advice(Texts.in(language.chosen()))));
     }
 }
