@@ -1,30 +1,27 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.part.Delegating;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
+import jakarta.validation.constraints.Max;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
-import java.net.URI;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Authorisations that the signed-in supplier has from manufacturers, and those that it delegated to sub-suppliers. */
 @Path("delegations")
@@ -32,68 +29,53 @@ import java.util.Set;
 @RequestScoped
 @Allowed(Role.SUPPLIER)
 public class DelegationsResource {
-    private static final long TIME_MAX = 9_007_199_254_740_991L;
+    public record DelegationRequest(
+            @Schema(description = "The id of an own authorisation that has the act authorise") String authorisation,
+            @Schema(description = "The sub-supplier's party") String to,
+            List<String> acts,
+            List<String> products,
+            List<String> regions,
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long from,
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long until)
+            implements AuthorisationScope {}
+
+    public record DelegationAnswer(List<Long> submissions, @Schema(description = "The id of the new authorisation") String authorisation) {}
 
     @Inject
     private Delegating delegating;
 
     @GET
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        delegating
-                .all()
-                .forEach(auth -> rows.add(JsonFactory.object()
-                        .add("id", auth.id())
-                        .add("by", auth.byParty())
-                        .add("to", auth.toParty())
-                        .add("acts", JsonFactory.array(auth.acts()))
-                        .add("products", JsonFactory.array(auth.products()))
-                        .add("regions", JsonFactory.array(auth.regions()))
-                        .add("from", auth.from())
-                        .add("until", auth.until())
-                        .add("revoked", auth.revoked())));
-        return rows.build();
+    @Operation(operationId = "listDelegations", summary = "List what a supplier may pass on", description = "Its own authorisations, and those that it has passed on.")
+    public List<AuthorisationAnswer> all() {
+        return delegating.all().stream().map(one -> AuthorisationAnswer.of(one, Optional.of(one.byParty()))).toList();
     }
 
-    /** {@code {"authorisation","to":"party","acts":["commission","ship"],"products":["…"],"regions":["*"],"from":…,"until":…}}. */
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.PARTNERS)
-    public Response delegate(JsonObject request) {
-        Set<Act> acts = new HashSet<>();
-        for (String act : Requests.texts(request, "acts")) {
-            try {
-                acts.add(Act.valueOf(act.toUpperCase(Locale.ROOT)));
-            } catch (IllegalArgumentException e) {
-                throw Requests.refuse("ACT", "There is no act \"" + act + "\".");
+    @Operation(operationId = "delegateAuthorisation", summary = "Pass an authorisation on", description = "Products and regions must be within those of the authorisation.")
+    @APIResponseSchema(value = DelegationAnswer.class, responseCode = "202")
+    public Response delegate(DelegationRequest request) {
+        Delegating.Scope scope = new Delegating.Scope(
+                request.knownActs(),
+                scope(request.products(), "products", "\\*|[0-9a-f]{32}"),
+                scope(request.regions(), "regions", "\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?"),
+                request.from(),
+                request.until());
+        return switch (delegating.delegate(request.authorisation(), request.to(), scope)) {
+            case Delegating.Delegated(long submission, String authorisation) ->
+                Answers.accepted(new DelegationAnswer(List.of(submission), authorisation), submission);
+            case Delegating.NotDelegated(String code) -> {
+                if (code.equals("part.unknown")) {
+                    throw Requests.notFound();
+                }
+                yield Answers.refused("NOT_DELEGATED", "Nothing was passed on", List.of(Answers.Fault.of("", code)));
             }
-        }
-        Delegating.Outcome outcome = delegating.delegate(
-                Requests.text(request, "authorisation"),
-                Requests.text(request, "to"),
-                new Delegating.Scope(
-                        acts,
-                        scope(request, "products", "\\*|[0-9a-f]{32}"),
-                        scope(request, "regions", "\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?"),
-                        Requests.longWhole(request, "from", TIME_MAX),
-                        Requests.longWhole(request, "until", TIME_MAX)));
-        if (outcome instanceof Delegating.Delegated delegated) {
-            return Response.accepted(JsonFactory.object()
-                            .add("submissions", JsonFactory.array().add(delegated.submission()))
-                            .add("authorisation", delegated.authorisation())
-                            .build())
-                    .location(URI.create("/api/v1/submissions/" + delegated.submission()))
-                    .build();
-        }
-        String code = ((Delegating.NotDelegated) outcome).code();
-        if (code.equals("part.unknown")) {
-            throw Requests.notFound();
-        }
-        return Answers.refused("NOT_DELEGATED", "Nothing was passed on", List.of(Answers.Fault.of("", code)));
+        };
     }
 
-    private static Set<String> scope(JsonObject request, String field, String form) {
-        Set<String> values = Set.copyOf(Requests.texts(request, field));
+    private static Set<String> scope(List<String> sent, String field, String form) {
+        Set<String> values = Set.copyOf(sent);
         boolean readable = !values.isEmpty()
                 && values.stream().allMatch(value -> value.matches(form))
                 && (values.size() == 1 || !values.contains("*"));

@@ -1,24 +1,21 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.governance.InvitingPartners;
 import com.jitrace.app.governance.ShowingPartners;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.chain.entry.Act;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.security.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
+import jakarta.validation.constraints.Max;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -27,10 +24,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Partners of the signed-in brand and their authorisations. */
 @Path("partners")
@@ -38,8 +37,32 @@ import java.util.Set;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartnersResource {
-    private static final int CREATED = 201;
-    private static final long TIME_MAX = 9_007_199_254_740_991L;
+    public record PartnerAnswer(@Schema(description = "Its id on the chain, for this brand") String party, String name) {}
+
+    @Schema(description = "name and login for a new organisation, or organisation for one that is here")
+    public record PartnerInvitation(
+            Optional<String> name,
+            @Schema(description = "The sign-in name of its first account") Optional<String> login,
+            @Schema(description = "true for a supplier, else it is a distributor") Optional<Boolean> supplier,
+            @Schema(description = "The reference of an existing organisation") Optional<String> organisation)
+            implements HasAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("organisation") ? Set.of("name", "login", "supplier") : Set.of();
+        }
+    }
+
+    public record PartnerInvited(@Schema(description = "For a new organisation: opens its first account; it cannot be shown again") Optional<String> token) {}
+
+    public record PartnerAddressees(@Schema(description = "All the other partners that it shall see") List<String> parties) {}
+
+    public record AuthorisationRequest(
+            List<String> acts,
+            List<String> products,
+            List<String> regions,
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long from,
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long until)
+            implements AuthorisationScope {}
 
     @Inject
     private Partners partners;
@@ -58,106 +81,81 @@ public class PartnersResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        partners.all(user.required().organisation())
-                .forEach(partner -> rows.add(
-                        JsonFactory.object().add("party", partner.partyId()).add("name", partner.name())));
-        return rows.build();
+    @Operation(operationId = "listPartners", summary = "List the brand's partners")
+    public List<PartnerAnswer> all() {
+        return partners.all(user.required().organisation()).stream()
+                .map(partner -> new PartnerAnswer(partner.partyId(), partner.name()))
+                .toList();
     }
 
-    /** {@code {"name","login"}} for a new organisation, or {@code {"organisation":"its reference"}} for an existing one. */
     @POST
     @Path("invitations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.PARTNERS)
-    public Response invite(JsonObject request) {
-        InvitingPartners.Outcome outcome = request.containsKey("organisation")
-                ? inviting.inviteKnown(Requests.text(request, "organisation"))
-                : inviting.inviteNew(
-                        Requests.text(request, "name"),
-                        Requests.text(request, "login"),
-                        request.getBoolean("supplier", false)
-                                ? InvitingPartners.Trade.SUPPLIER
-                                : InvitingPartners.Trade.DISTRIBUTOR);
+    @Operation(operationId = "invitePartner", summary = "Invite a partner", description = "The operators are asked to admit it.")
+    @APIResponseSchema(value = PartnerInvited.class, responseCode = "201")
+    public Response invite(PartnerInvitation request) {
+        InvitingPartners.Outcome outcome = request.organisation().map(inviting::inviteKnown).orElseGet(() -> inviteNew(request));
         if (outcome instanceof InvitingPartners.NotInvited not) {
             return Answers.refused("NOT_INVITED", "Nothing was done", List.of(Answers.Fault.of("partner", not.code())));
         }
-        JsonObjectBuilder body = JsonFactory.object();
-        if (outcome instanceof InvitingPartners.Invited invited) {
-            body.add("token", invited.token());
-        }
-        return Response.status(CREATED).entity(body.build()).build();
+        Optional<String> token = outcome instanceof InvitingPartners.Invited invited ? Optional.of(invited.token()) : Optional.empty();
+        return Response.status(Response.Status.CREATED).entity(new PartnerInvited(token)).build();
     }
 
-    /** Sets the addressees that this partner can see: {@code {"parties":["…"]}}. */
+    private InvitingPartners.Outcome inviteNew(PartnerInvitation request) {
+        return inviting.inviteNew(
+                Requests.text(request.name(), "name"),
+                Requests.text(request.login(), "login"),
+                request.supplier().orElse(false) ? InvitingPartners.Trade.SUPPLIER : InvitingPartners.Trade.DISTRIBUTOR);
+    }
+
     @POST
     @Path("{party}/addressees")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.PARTNERS)
-    public Response show(@PathParam("party") String party, JsonObject request) {
-        if (!showing.show(party, Set.copyOf(Requests.texts(request, "parties")))) {
+    @Operation(operationId = "setPartnerAddressees", summary = "Set whom a partner sees as addressees")
+    public void show(@PathParam("party") String party, PartnerAddressees request) {
+        if (!showing.show(party, Set.copyOf(request.parties()))) {
             throw Requests.notFound();
         }
-        return Response.noContent().build();
     }
 
     @GET
     @Path("authorisations")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray authorisations() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        authorising
-                .all()
-                .forEach(auth -> rows.add(JsonFactory.object()
-                        .add("id", auth.id())
-                        .add("to", auth.toParty())
-                        .add("acts", JsonFactory.array(auth.acts()))
-                        .add("products", JsonFactory.array(auth.products()))
-                        .add("regions", JsonFactory.array(auth.regions()))
-                        .add("from", auth.from())
-                        .add("until", auth.until())
-                        .add("revoked", auth.revoked())));
-        return rows.build();
+    @Operation(operationId = "listAuthorisations", summary = "List the partners' authorisations")
+    public List<AuthorisationAnswer> authorisations() {
+        return authorising.all().stream().map(one -> AuthorisationAnswer.of(one, Optional.empty())).toList();
     }
 
-    /** {@code {"acts":["receive","sell"],"products":["*"],"regions":["DE"],"from":…,"until":…}}, times in milliseconds since 1970, UTC. */
     @POST
     @Path("{party}/authorisations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.PARTNERS)
-    public Response authorise(@PathParam("party") String party, JsonObject request) {
+    @Operation(operationId = "authorisePartner", summary = "Authorise a partner")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response authorise(@PathParam("party") String party, AuthorisationRequest request) {
         boolean known = partners.all(user.required().organisation()).stream()
                 .anyMatch(partner -> partner.partyId().equals(party));
         if (!known) {
             throw Requests.notFound();
         }
-        Set<Act> acts = new HashSet<>();
-        for (String act : Requests.texts(request, "acts")) {
-            try {
-                acts.add(Act.valueOf(act.toUpperCase(Locale.ROOT)));
-            } catch (IllegalArgumentException e) {
-                throw Requests.refuse(
-                        "ACT", "There is no act \"" + act + "\"; choose from receive, ship, sell, return.");
-            }
-        }
         return Answers.waiting(authorising.authorise(
                 party,
                 new Authorising.Scope(
-                        acts,
-                        Set.copyOf(Requests.texts(request, "products")),
-                        Set.copyOf(Requests.texts(request, "regions")),
-                        Requests.longWhole(request, "from", TIME_MAX),
-                        Requests.longWhole(request, "until", TIME_MAX))));
+                        request.knownActs(), Set.copyOf(request.products()), Set.copyOf(request.regions()), request.from(), request.until())));
     }
 
     @DELETE
     @Path("authorisations/{id}")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.PARTNERS)
+    @Operation(operationId = "revokeAuthorisation", summary = "Revoke an authorisation")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response revoke(@PathParam("id") String id) {
         boolean known = authorising.all().stream().anyMatch(auth -> auth.id().equals(id));
         if (!known) {
