@@ -1,28 +1,26 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.MailField;
 import com.jitrace.app.governance.Admission;
 import com.jitrace.app.governance.Application;
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.FollowingApplication;
 import com.jitrace.app.governance.JudgingApplications;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.MailFields;
+import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -31,15 +29,71 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Applications of brands for admission, and the operators' decisions about them. */
 @Path("applications")
 @Produces("application/json")
 @RequestScoped
 public class ApplicationsResource {
-    private static final long NUMBER_MAX = 9_007_199_254_740_991L;
     private static final int TOO_MANY = 429;
-    private static final int CREATED = 201;
+
+    public record ApplicationRequest(
+            @Schema(description = "Of the company") String legalName,
+            @Schema(description = "The name for consumers") String displayName,
+            @Schema(description = "The brand's own") String domain,
+            @Schema(description = "GS1 company prefixes, separated by blanks") String prefixes,
+            @Schema(description = "The first administrator's name") String contact,
+            @Schema(description = "The first administrator's sign-in name") String login,
+            @Schema(description = "How many codes the brand asks for") @Max(value = OperatorResource.NUMBER_MAX, message = "at most {value}") long codes,
+            Optional<String> mail,
+            Optional<String> language)
+            implements MailFields, HasAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("mail") ? Set.of() : Set.of("language");
+        }
+    }
+
+    public record ApplicationReceipt(
+            String reference,
+            @Schema(description = "To be published at the domain, as the applicant's page explains") String token,
+            @Schema(description = "The applicant's secret; it cannot be shown again") String key,
+            @Schema(description = "The address of the applicant's page") String page) {}
+
+    public record ApplicationProgress(
+            String reference,
+            FollowingApplication.Stage stage,
+            @Schema(description = "How many operators have signed the admission") int signed,
+            @Schema(description = "How many operators must sign") int needed) {}
+
+    public record ApplicationAnswer(
+            String id,
+            String reference,
+            String legalName,
+            String displayName,
+            String domain,
+            @Schema(description = "GS1 company prefixes, separated by blanks") String prefixes,
+            @Schema(description = "How many codes the brand asks for") long codes,
+            Application.State state,
+            @Schema(description = "How the domain was validated, or empty") String provedBy,
+            @Schema(description = "When the domain was validated, in milliseconds since 1970, or 0") long provedAt) {
+
+        static ApplicationAnswer of(Application one) {
+            return new ApplicationAnswer(
+                    one.id(), one.reference(), one.legalName(), one.displayName(), one.domain(), one.prefixes(), one.codes(), one.state(), one.provedBy(), one.provedAt());
+        }
+    }
+
+    public record BrandAdmission(
+            @Schema(description = "How many codes the first licence allows") @Min(value = 1, message = "at least {value}") @Max(value = BrandRequest.CODES_MAX, message = "at most {value}") long codes,
+            @Schema(description = "The licence's end, in milliseconds since 1970") @Max(value = OperatorResource.NUMBER_MAX, message = "at most {value}") long until,
+            @Schema(description = "Must be true: the operator has seen the brand's GS1 licence") Optional<Boolean> licenceSeen) {}
 
     @Inject
     private Applying applying;
@@ -56,13 +110,11 @@ public class ApplicationsResource {
     @Inject
     private HttpServletRequest http;
 
-    /**
-     * Without sign-in: {@code {"legalName","displayName","domain","prefixes":"9506000","contact","login","codes"}}; a few in a quarter of an hour
-     * for each address prefix. The answer has the address of the applicant's page, whose key cannot be shown again.
-     */
     @POST
     @Consumes("application/json")
-    public Response apply(JsonObject request) {
+    @Operation(operationId = "applyAsBrand", summary = "Apply as a brand", description = "A few in a quarter of an hour for each address prefix.")
+    @APIResponseSchema(value = ApplicationReceipt.class, responseCode = "201")
+    public Response apply(ApplicationRequest request) {
         long wait = strangers.apply(ClientAddress.of(http));
         if (wait > 0) {
             throw new WebApplicationException(RestProblems.response(new Problem(
@@ -70,14 +122,14 @@ public class ApplicationsResource {
         }
         Applying.Outcome outcome = applying.apply(
                 new BrandRequest(
-                        Requests.text(request, "legalName"),
-                        Requests.text(request, "displayName"),
-                        Requests.text(request, "domain"),
-                        Requests.text(request, "prefixes"),
-                        Requests.text(request, "contact"),
-                        Requests.text(request, "login"),
-                        Requests.longWhole(request, "codes", NUMBER_MAX)),
-                MailField.of(request));
+                        request.legalName(),
+                        request.displayName(),
+                        request.domain(),
+                        request.prefixes(),
+                        request.contact(),
+                        request.login(),
+                        request.codes()),
+                request.recipient());
         if (outcome instanceof Applying.NotApplied not) {
             return Answers.refused(
                     "NOT_APPLIED",
@@ -87,82 +139,51 @@ public class ApplicationsResource {
                             .toList());
         }
         Applying.Applied applied = (Applying.Applied) outcome;
-        return Response.status(CREATED)
-                .entity(JsonFactory.object()
-                        .add("reference", applied.reference())
-                        .add("token", applied.token())
-                        .add("key", applied.key())
-                        .add("page", "/console/application.xhtml?key=" + applied.key())
-                        .build())
+        return Response.status(Response.Status.CREATED)
+                .entity(new ApplicationReceipt(applied.reference(), applied.token(), applied.key(), "/console/application.xhtml?key=" + applied.key()))
                 .build();
     }
 
-    /** The progress of the application with this key: {@code {"reference","stage":"RECEIVED","signed":0,"needed":2}}. */
     @GET
     @Path("keys/{key}")
-    public JsonObject follow(@PathParam("key") String key) {
+    @Operation(operationId = "followApplication", summary = "Get the progress of one's own application")
+    public ApplicationProgress follow(@PathParam("key") String key) {
         FollowingApplication.Standing standing = following.look(key).orElseThrow(Requests::notFound);
-        return JsonFactory.object()
-                .add("reference", standing.application().reference())
-                .add("stage", standing.stage().name())
-                .add("signed", standing.signed())
-                .add("needed", standing.needed())
-                .build();
+        return new ApplicationProgress(standing.application().reference(), standing.stage(), standing.signed(), standing.needed());
     }
 
     @GET
     @Allowed(Role.OPERATOR)
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        judging.all().forEach(application -> rows.add(json(application)));
-        return rows.build();
+    @Operation(operationId = "listApplications", summary = "List brands' applications")
+    public List<ApplicationAnswer> all() {
+        return judging.all().stream().map(ApplicationAnswer::of).toList();
     }
 
-    /** Tries to validate the domain now. */
     @POST
     @Path("{id}/checks")
     @Allowed(Role.OPERATOR)
-    public JsonObject check(@PathParam("id") String id) {
-        return json(judging.check(id).orElseThrow(Requests::notFound)).build();
+    @Operation(operationId = "checkApplicationDomain", summary = "Look for the domain's token now")
+    public ApplicationAnswer check(@PathParam("id") String id) {
+        return ApplicationAnswer.of(judging.check(id).orElseThrow(Requests::notFound));
     }
 
-    /** {@code {"codes":10000,"until":…,"licenceSeen":true}}. */
     @POST
     @Path("{id}/proposals")
     @Consumes("application/json")
     @Allowed(Role.OPERATOR)
-    public Response propose(@PathParam("id") String id, JsonObject request) {
-        long codes = Requests.longWhole(request, "codes", BrandRequest.CODES_MAX);
-        if (codes == 0) {
-            throw Requests.refuse("FIELD_FORM", "A licence is for at least one code.");
-        }
-        return ProposalsResource.answer(judging.propose(
-                id,
-                new Admission.Grant(codes, Requests.longWhole(request, "until", NUMBER_MAX)),
-                request.getBoolean("licenceSeen", false)));
+    @Operation(operationId = "proposeBrand", summary = "Propose to admit a brand")
+    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    public Response propose(@PathParam("id") String id, BrandAdmission request) {
+        return ProposalsResource.answer(judging.propose(id, new Admission.Grant(request.codes(), request.until()), request.licenceSeen().orElse(false)));
     }
 
     @POST
     @Path("{id}/declines")
     @Allowed(Role.OPERATOR)
-    public Response decline(@PathParam("id") String id) {
+    @Operation(operationId = "declineApplication", summary = "Decline an application")
+    public void decline(@PathParam("id") String id) {
         if (!judging.decline(id)) {
             throw Requests.notFound();
         }
-        return Response.noContent().build();
-    }
-
-    private static JsonObjectBuilder json(Application application) {
-        return JsonFactory.object()
-                .add("id", application.id())
-                .add("reference", application.reference())
-                .add("legalName", application.legalName())
-                .add("displayName", application.displayName())
-                .add("domain", application.domain())
-                .add("prefixes", application.prefixes())
-                .add("codes", application.codes())
-                .add("state", application.state().name())
-                .add("provedBy", application.provedBy())
-                .add("provedAt", application.provedAt());
     }
 }

@@ -1,17 +1,15 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.governance.Admission;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -19,6 +17,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Operators' proposals for licences and partners; they take effect when enough operators have signed. */
 @Path("organisations")
@@ -26,7 +28,16 @@ import jakarta.ws.rs.core.Response;
 @RequestScoped
 @Allowed(Role.OPERATOR)
 public class OperatorResource {
-    private static final long NUMBER_MAX = 9_007_199_254_740_991L;
+    /** The largest whole number that a signed entry can hold. */
+    static final long NUMBER_MAX = 9_007_199_254_740_991L;
+
+    public record OrganisationAnswer(String id, Organisation.Kind kind, String name, @Schema(description = "A brand's validated domain; else empty") String domain) {}
+
+    public record LicenceRequest(
+            @Schema(description = "How many codes the brand may issue") @Min(value = 1, message = "at least {value}") @Max(value = NUMBER_MAX, message = "at most {value}") long codes,
+            @Schema(description = "The licence's end, in milliseconds since 1970") @Max(value = NUMBER_MAX, message = "at most {value}") long until) {}
+
+    public record PartnerAdmission(@Schema(description = "The id of an organisation") String partner) {}
 
     @Inject
     private Organisations organisations;
@@ -35,39 +46,31 @@ public class OperatorResource {
     private Admission admission;
 
     @GET
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        for (Organisation organisation : organisations.all()) {
-            rows.add(JsonFactory.object()
-                    .add("id", organisation.id().value())
-                    .add("kind", organisation.kind().name())
-                    .add("name", organisation.name())
-                    .add("domain", organisation.domain()));
-        }
-        return rows.build();
+    @Operation(operationId = "listOrganisations", summary = "List organisations")
+    public List<OrganisationAnswer> all() {
+        return organisations.all().stream()
+                .map(one -> new OrganisationAnswer(one.id().value(), one.kind(), one.name(), one.domain()))
+                .toList();
     }
 
-    /** Proposes another licence for a brand: {@code {"codes":10000,"until":…}}, in milliseconds since 1970, UTC. */
     @POST
     @Path("{id}/licences")
     @Consumes("application/json")
-    public Response grant(@PathParam("id") String id, JsonObject request) {
+    @Operation(operationId = "proposeLicence", summary = "Propose another licence for a brand")
+    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    public Response grant(@PathParam("id") String id, LicenceRequest request) {
         Organisation brand = known(id, Organisation.Kind.BRAND);
-        long codes = Requests.longWhole(request, "codes", NUMBER_MAX);
-        long until = Requests.longWhole(request, "until", NUMBER_MAX);
-        if (codes == 0) {
-            throw Requests.refuse("FIELD_FORM", "A licence is for at least one code.");
-        }
-        return ProposalsResource.answer(admission.grantLicence(brand.id(), new Admission.Grant(codes, until)));
+        return ProposalsResource.answer(admission.grantLicence(brand.id(), new Admission.Grant(request.codes(), request.until())));
     }
 
-    /** Proposes to admit a partner for a brand: {@code {"partner":"organisation id"}}. */
     @POST
     @Path("{id}/partners")
     @Consumes("application/json")
-    public Response admit(@PathParam("id") String id, JsonObject request) {
+    @Operation(operationId = "proposePartner", summary = "Propose to admit a partner for a brand")
+    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    public Response admit(@PathParam("id") String id, PartnerAdmission request) {
         Organisation brand = known(id, Organisation.Kind.BRAND);
-        Organisation partner = known(Requests.text(request, "partner"), Organisation.Kind.PARTNER);
+        Organisation partner = known(request.partner(), Organisation.Kind.PARTNER);
         return admission
                 .admitPartner(brand.id(), partner.id())
                 .map(ProposalsResource::answer)

@@ -1,18 +1,15 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.SentFields;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -22,6 +19,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Proposals that several operators must sign. */
 @Path("proposals")
@@ -29,45 +31,54 @@ import java.util.List;
 @RequestScoped
 @Allowed(Role.OPERATOR)
 public class ProposalsResource {
+    @Schema(description = "Empty to sign with the key that the server keeps for this account")
+    public record ProposalSignatures(
+            @Schema(description = "Who signed offline, like op1") Optional<String> operator,
+            @Schema(description = "The signatures that were made offline") Optional<List<String>> signatures)
+            implements HasAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("signatures") ? Set.of() : Set.of("operator");
+        }
+    }
+
     @Inject
     private Proposals proposals;
 
+    @Inject
+    private HttpServletRequest http;
+
     @GET
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        proposals.all().forEach(view -> rows.add(json(view)));
-        return rows.build();
+    @Operation(operationId = "listProposals", summary = "List proposals")
+    public List<ProposalAnswer> all() {
+        return proposals.all().stream().map(ProposalAnswer::of).toList();
     }
 
-    /** One proposal with the text to be signed. */
     @GET
     @Path("{id}")
-    public JsonObject one(@PathParam("id") String id) {
-        Proposals.View view = proposals.find(id).orElseThrow(Requests::notFound);
-        return json(view)
-                .add("toSign", proposals.toSign(id).orElseThrow(Requests::notFound))
-                .build();
+    @Operation(operationId = "getProposal", summary = "Get a proposal with the text to be signed")
+    public ProposalAnswer one(@PathParam("id") String id) {
+        return ProposalAnswer.withText(proposals.find(id).orElseThrow(Requests::notFound), proposals.toSign(id).orElseThrow(Requests::notFound));
     }
 
-    /**
-     * Signs with the key that the server keeps for this account: {@code {}}; or adds signatures that were made offline: {@code
-     * {"operator":"op1","signatures":["…"]}}.
-     */
     @POST
     @Path("{id}/approvals")
     @Consumes("application/json")
-    public Response approve(@PathParam("id") String id, JsonObject request) {
-        return answer(
-                request.containsKey("signatures")
-                        ? proposals.approveOffline(
-                                id,
-                                Requests.text(request, "operator"),
-                                String.join("\n", Requests.texts(request, "signatures")))
-                        : proposals.approve(id));
+    @Operation(operationId = "signProposal", summary = "Sign a proposal")
+    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    public Response approve(@PathParam("id") String id, ProposalSignatures request) {
+        // a client whose offline signatures came out as null did not ask for the server's key
+        if (request.signatures().isEmpty() && !SentFields.of(http).nulls().contains("signatures")) {
+            return answer(proposals.approve(id));
+        }
+        return answer(proposals.approveOffline(
+                id, Requests.text(request.operator(), "operator"), String.join("\n", Requests.texts(request.signatures(), "signatures"))));
     }
 
     @POST
     @Path("{id}/declines")
+    @Operation(operationId = "declineProposal", summary = "Decline a proposal")
+    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
     public Response decline(@PathParam("id") String id) {
         return answer(proposals.decline(id));
     }
@@ -81,26 +92,8 @@ public class ProposalsResource {
             return Answers.refused("NOT_TAKEN", "Nothing changed", List.of(Answers.Fault.of("proposal", not.code())));
         }
         Proposals.Stands stands = (Proposals.Stands) outcome;
-        JsonObjectBuilder body = json(stands.proposal());
-        stands.invitation().ifPresent(token -> body.add("invitation", token));
-        return Response.accepted(body.build())
+        return Response.accepted(ProposalAnswer.of(stands))
                 .location(URI.create("/api/v1/proposals/" + stands.proposal().id()))
                 .build();
-    }
-
-    private static JsonObjectBuilder json(Proposals.View view) {
-        JsonArrayBuilder submissions = JsonFactory.array();
-        if (view.state() == Proposal.State.SENT) {
-            submissions.add(view.outboxId());
-        }
-        return JsonFactory.object()
-                .add("proposal", view.id())
-                .add("kind", view.kind().name())
-                .add("about", view.about())
-                .add("state", view.state().name())
-                .add("signedBy", JsonFactory.array(view.signedBy()))
-                .add("needed", view.needed())
-                .add("until", view.expiresAt())
-                .add("submissions", submissions);
     }
 }

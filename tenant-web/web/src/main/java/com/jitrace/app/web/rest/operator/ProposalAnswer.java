@@ -1,0 +1,39 @@
+package com.jitrace.app.web.rest.operator;
+
+import com.jitrace.app.governance.Proposal;
+import com.jitrace.app.governance.Proposals;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(description = "A change that takes effect when enough operators have signed it")
+public record ProposalAnswer(
+        @Schema(description = "Its id") String proposal,
+        Proposal.Kind kind,
+        String about,
+        Proposal.State state,
+        @Schema(description = "The operators that have signed") List<String> signedBy,
+        @Schema(description = "How many operators must sign") int needed,
+        @Schema(description = "When it expires, in milliseconds since 1970") long until,
+        @Schema(description = "Its submission, once it is SENT") List<Long> submissions,
+        @Schema(description = "Only when one proposal is read: the text for signing offline") Optional<String> toSign,
+        @Schema(description = "When a brand is admitted: the token that opens its first account; it cannot be shown again") Optional<String> invitation) {
+
+    static ProposalAnswer of(Proposals.View view) {
+        return answer(view, Optional.empty(), Optional.empty());
+    }
+
+    static ProposalAnswer of(Proposals.Stands stands) {
+        return answer(stands.proposal(), Optional.empty(), stands.invitation());
+    }
+
+    static ProposalAnswer withText(Proposals.View view, String toSign) {
+        return answer(view, Optional.of(toSign), Optional.empty());
+    }
+
+    private static ProposalAnswer answer(Proposals.View view, Optional<String> toSign, Optional<String> invitation) {
+        List<Long> submissions = view.state() == Proposal.State.SENT ? List.of(view.outboxId()) : List.of();
+        return new ProposalAnswer(
+                view.id(), view.kind(), view.about(), view.state(), view.signedBy(), view.needed(), view.expiresAt(), submissions, toSign, invitation);
+    }
+}
