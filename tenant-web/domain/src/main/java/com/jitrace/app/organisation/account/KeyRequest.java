@@ -11,7 +11,8 @@ import java.util.Set;
  * @param validFor up to 366 days
  */
 public record KeyRequest(String label, Set<Scope> scopes, Duration validFor) {
-    public static final Duration VALID_MAX = Duration.ofDays(366);
+    public static final int DAYS_MAX = 366;
+    public static final Duration VALID_MAX = Duration.ofDays(DAYS_MAX);
     private static final int LABEL_CHARACTERS_MAX = 120;
 
     public KeyRequest {

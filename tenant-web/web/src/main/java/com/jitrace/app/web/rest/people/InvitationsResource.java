@@ -1,16 +1,13 @@
 package com.jitrace.app.web.rest.people;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -18,14 +15,20 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Opens an account with the token of an invitation's link. */
 @Path("invitations")
 @Produces("application/json")
 @RequestScoped
 public class InvitationsResource {
-    private static final int CREATED = 201;
     private static final int TOO_MANY = 429;
+
+    public record InvitationAcceptance(@Schema(description = "Of the invitation's link") String token, String password) {}
+
+    public record OpenedAccount(@Schema(description = "Its sign-in name") String login) {}
 
     @Inject
     private Invitations invitations;
@@ -36,26 +39,25 @@ public class InvitationsResource {
     @Inject
     private HttpServletRequest http;
 
-    /** {@code {"token","password"}}. */
     @POST
     @Path("acceptances")
     @Consumes("application/json")
-    public Response accept(JsonObject request) {
+    @Operation(operationId = "acceptInvitation", summary = "Open an account with an invitation")
+    @APIResponseSchema(value = OpenedAccount.class, responseCode = "201")
+    public Response accept(InvitationAcceptance request) {
         long wait = strangers.useLink(ClientAddress.of(http));
         if (wait > 0) {
             return RestProblems.response(
                     new Problem(TOO_MANY, "TOO_MANY", "Too many tries", "Wait " + wait + " seconds, then try again."));
         }
         Invitations.Acceptance outcome =
-                invitations.accept(Requests.text(request, "token"), Requests.text(request, "password"));
+                invitations.accept(request.token(), request.password());
         if (outcome instanceof Invitations.NotJoined not) {
             return Answers.refused(
                     "NOT_JOINED", "Nothing was opened", List.of(Answers.Fault.of("invitation", not.code())));
         }
-        return Response.status(CREATED)
-                .entity(JsonFactory.object()
-                        .add("login", ((Invitations.Joined) outcome).login())
-                        .build())
+        return Response.status(Response.Status.CREATED)
+                .entity(new OpenedAccount(((Invitations.Joined) outcome).login()))
                 .build();
     }
 }

@@ -1,11 +1,10 @@
 package com.jitrace.app.web.rest.people;
 
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.HelpingWithPasswords;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -14,29 +13,36 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Creates links with which users who lost their password can choose a new one: 201 with {@code {"login","page"}}; the link cannot be shown again. */
+/** Creates links with which users who lost their password can choose a new one. */
 @Path("password-links")
 @Produces("application/json")
 @RequestScoped
 public class PasswordLinksResource {
-    private static final int CREATED = 201;
+    public record PasswordLinkAnswer(
+            @Schema(description = "The account's sign-in name") String login,
+            @Schema(description = "The address at which a new password is chosen; it cannot be shown again") String page) {}
 
     @Inject
     private HelpingWithPasswords helping;
 
-    /** For a user of the own organisation. */
     @POST
     @Path("accounts/{id}")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    @Operation(operationId = "createPasswordLink", summary = "Create a password link for a colleague")
+    @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpColleague(@PathParam("id") String id) {
         return answer(helping.helpColleague(id));
     }
 
-    /** For the only administrator of an organisation. */
     @POST
     @Path("organisations/{id}")
     @Allowed(Role.OPERATOR)
+    @Operation(operationId = "createAdministratorPasswordLink", summary = "Create a password link for an only administrator")
+    @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpLastAdministrator(@PathParam("id") String id) {
         return answer(helping.helpLastAdministrator(Requests.organisation(id)));
     }
@@ -49,11 +55,8 @@ public class PasswordLinksResource {
             return Answers.refused("NO_LINK", "No link was made", List.of(Answers.Fault.of("account", not.code())));
         }
         HelpingWithPasswords.Link link = (HelpingWithPasswords.Link) help;
-        return Response.status(CREATED)
-                .entity(JsonFactory.object()
-                        .add("login", link.login())
-                        .add("page", "/console/password.xhtml?token=" + link.token())
-                        .build())
+        return Response.status(Response.Status.CREATED)
+                .entity(new PasswordLinkAnswer(link.login(), "/console/password.xhtml?token=" + link.token()))
                 .build();
     }
 }

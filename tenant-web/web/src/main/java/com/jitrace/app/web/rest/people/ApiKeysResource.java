@@ -1,0 +1,97 @@
+package com.jitrace.app.web.rest.people;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.KeyRequest;
+import com.jitrace.app.organisation.account.ManagingKeys;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.validation.constraints.Max;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The API keys of the signed-in user. */
+@Path("people/keys")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+public class ApiKeysResource {
+    public record ApiKeyRequest(
+            @Schema(description = "1 to 120 characters, to recognise it") String label,
+            @Schema(type = SchemaType.ARRAY, implementation = Scope.class) List<String> scopes,
+            @Schema(description = "How long it is valid") @Max(value = KeyRequest.DAYS_MAX, message = "at most {value}") int days) {}
+
+    public record NewApiKey(@Schema(description = "The secret; it cannot be shown again") String key) {}
+
+    @Inject
+    private ManagingKeys keys;
+
+    @GET
+    @Operation(operationId = "listApiKeys", summary = "List one's own API keys")
+    public List<ApiKeyAnswer> own() {
+        return keys.own().stream().map(ApiKeyAnswer::of).toList();
+    }
+
+    @POST
+    @Consumes("application/json")
+    @Operation(operationId = "createApiKey", summary = "Create an API key")
+    @APIResponseSchema(value = NewApiKey.class, responseCode = "201")
+    public Response create(ApiKeyRequest request) {
+        try {
+            Set<Scope> scopes = request.scopes().stream().map(Scope::valueOf).collect(Collectors.toSet());
+            return keys.create(new KeyRequest(request.label(), scopes, Duration.ofDays(request.days())))
+                    .map(ApiKeysResource::created)
+                    .orElseThrow(() -> Requests.refuse("TOO_MANY_KEYS", "Revoke a key you do not use first."));
+        } catch (IllegalArgumentException bad) {
+            throw Requests.refuse(
+                    "KEY_FORM", "A key has a label, scopes out of " + List.of(Scope.values()) + " and up to " + KeyRequest.DAYS_MAX + " days.");
+        }
+    }
+
+    @DELETE
+    @Path("{id}")
+    @Operation(operationId = "revokeOwnApiKey", summary = "Revoke one's own API key")
+    public void revokeOwn(@PathParam("id") String id) {
+        if (!keys.revokeOwn(id)) {
+            throw Requests.notFound();
+        }
+    }
+
+    @POST
+    @Path("{id}/rotations")
+    @Operation(operationId = "rotateApiKey", summary = "Create the successor of an API key", description = "The old key ends within 7 days.")
+    @APIResponseSchema(value = NewApiKey.class, responseCode = "201")
+    public Response rotate(@PathParam("id") String id) {
+        return keys.rotate(id).map(ApiKeysResource::created).orElseThrow(Requests::notFound);
+    }
+
+    @POST
+    @Path("{id}/revocations")
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    @Operation(operationId = "revokeAnyApiKey", summary = "Revoke any API key of the organisation", description = "For administrators.")
+    public void revokeAny(@PathParam("id") String id) {
+        if (!keys.revokeAny(id)) {
+            throw Requests.notFound();
+        }
+    }
+
+    private static Response created(String key) {
+        return Response.status(Response.Status.CREATED).entity(new NewApiKey(key)).build();
+    }
+}
