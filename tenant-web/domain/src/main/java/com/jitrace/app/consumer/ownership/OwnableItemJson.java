@@ -7,11 +7,31 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
 /** Writes what an owner's phone needs to show an item and to sign for it. All of it is public for a reader of the code. */
 public final class OwnableItemJson {
     private OwnableItemJson() {}
+
+    /**
+     * For whoever has the code.
+     *
+     * @param returnable whether the chain lets an owner give an item up
+     * @param waiting whether an owner's act is on its way to the chain
+     */
+    public static JsonObject withCode(OwnableItem item, Language language, boolean returnable, boolean waiting) {
+        return of(item, language)
+                .add("code", item.verdict().code())
+                .add("returnable", returnable)
+                .add("waiting", waiting)
+                .build();
+    }
+
+    /** @param holds whether the owner for whom a certificate was made still has the item */
+    public static JsonObject ofCertificate(OwnableItem item, Language language, boolean holds) {
+        return of(item, language).add("holds", holds).build();
+    }
 
     /** Without the code, for readers of a proof link. */
     public static JsonObjectBuilder of(OwnableItem item, Language language) {

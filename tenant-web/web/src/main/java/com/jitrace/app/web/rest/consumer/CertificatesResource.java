@@ -1,26 +1,34 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.certificate.CertifyingOwners;
 import com.jitrace.app.consumer.certificate.StatusLists;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.UriInfo;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Whether a certificate still holds. */
 @Path("certificates")
 @Produces("application/json")
 @RequestScoped
 public class CertificatesResource {
+    public record CertificateCheck(@Schema(description = "Of the certificate's file, in hex") String sha256) {}
+
     @Inject
     private CertifyingOwners certifying;
 
@@ -30,20 +38,22 @@ public class CertificatesResource {
     @POST
     @Path("checks")
     @Consumes("application/json")
-    public JsonObject check(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "checkCertificate", summary = "Check whether a certificate still holds")
+    @APIResponseSchema(value = OwnableItemAnswer.class, responseCode = "200")
+    public JsonObject check(CertificateCheck request, @BeanParam AnswerLanguage language) {
         return certifying
-                .check(Requests.text(request, "sha256"))
-                .map(known -> OwnableItemJson.of(known.item(), Requests.language(address))
-                        .add("holds", known.holds())
-                        .build())
+                .check(request.sha256())
+                .map(known -> OwnableItemJson.ofCertificate(known.item(), language.chosen(), known.holds()))
                 .orElseThrow(Requests::notFound);
     }
 
     @GET
     @Produces({"application/json", "application/ld+json", "application/vc"})
     @Path("status/{ref}/{purpose}/{list}")
+    @Operation(operationId = "getStatusList", summary = "Get a status list of credentials", description = "Each credential names the addresses of its lists.")
+    @APIResponse(responseCode = "200", description = "A W3C Bitstring Status List", content = {@Content(mediaType = "application/json"), @Content(mediaType = "application/ld+json"), @Content(mediaType = "application/vc")})
     public byte[] status(
-            @PathParam("ref") String ref, @PathParam("purpose") String purpose, @PathParam("list") int list) {
+            @PathParam("ref") @Parameter(description = "The batch") String ref, @PathParam("purpose") @Parameter(description = "revocation or suspension") String purpose, @PathParam("list") int list) {
         return lists.list(ref, purpose, list).orElseThrow(Requests::notFound);
     }
 }

@@ -1,21 +1,22 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.AnswerLanguage;
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.QueryParam;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** The places that a typed name can mean, for the app. */
 @Path("cities")
@@ -24,25 +25,24 @@ import java.util.Objects;
 public class CitiesResource {
     private static final int NAME_CHARACTERS_MAX = 80;
 
-    @GET
-    public JsonArray named(@Context UriInfo address) {
-        String given = Objects.requireNonNullElse(address.getQueryParameters().getFirst("name"), "")
-                .strip();
-        String name = given.substring(0, Math.min(given.length(), NAME_CHARACTERS_MAX));
-        Language language = Requests.language(address);
-        Map<String, JsonObject> byRegion = new LinkedHashMap<>();
-        Cities.named(name).stream()
-                .filter(city -> Regions.known(city.region()))
-                .forEach(city -> byRegion.putIfAbsent(city.region(), place(city.name(), city.region(), language)));
-        Regions.named(name).forEach(region -> byRegion.putIfAbsent(region, place("", region, language)));
-        return JsonFactory.array(byRegion.values()).build();
+    public record NamedPlace(@Schema(description = "Empty for a whole region") String city, @Schema(description = "ISO 3166-2") String region, @Schema(description = "City and region, to be shown") String name) {
+        static NamedPlace of(String city, String region, Language language) {
+            return new NamedPlace(city, region, Regions.withCity(city, region, language));
+        }
     }
 
-    private static JsonObject place(String city, String region, Language language) {
-        return JsonFactory.object()
-                .add("city", city)
-                .add("region", region)
-                .add("name", Regions.withCity(city, region, language))
-                .build();
+    @GET
+    @Operation(operationId = "findCities", summary = "Find the cities and regions of a name", description = "At most one place for each region.")
+    public List<NamedPlace> named(
+            @QueryParam("name") @DefaultValue("") @Parameter(description = "Of a city or region") String typed, @BeanParam AnswerLanguage answerLanguage) {
+        String given = typed.strip();
+        String name = given.substring(0, Math.min(given.length(), NAME_CHARACTERS_MAX));
+        Language language = answerLanguage.chosen();
+        Map<String, NamedPlace> byRegion = new LinkedHashMap<>();
+        Cities.named(name).stream()
+                .filter(city -> Regions.known(city.region()))
+                .forEach(city -> byRegion.putIfAbsent(city.region(), NamedPlace.of(city.name(), city.region(), language)));
+        Regions.named(name).forEach(region -> byRegion.putIfAbsent(region, NamedPlace.of("", region, language)));
+        return List.copyOf(byRegion.values());
     }
 }

@@ -1,8 +1,5 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
@@ -11,21 +8,30 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
 
 /** The verdict on a code for API clients, without sign-in. */
@@ -33,10 +39,18 @@ import org.jspecify.annotations.Nullable;
 @Produces("application/json")
 @RequestScoped
 public class ItemsResource {
-    /** Stands for "no GTIN" in the address, for codes whose page is /c/…. */
-    static final String NO_GTIN = "0".repeat(14);
-
     private static final String REGION = "[A-Z]{2}-[A-Z0-9]{1,3}";
+
+    @Schema(description = "A region or a city; coordinates are not accepted")
+    public record PlaceCheck(
+            @Schema(description = "An ISO 3166-2 code like DE-HH") Optional<String> region,
+            @Schema(description = "Without a region: a name whose cities are all in one region") Optional<String> city)
+            implements HasAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("region") ? Set.of("city") : Set.of();
+        }
+    }
 
     @Inject
     private Verifying verifying;
@@ -51,23 +65,24 @@ public class ItemsResource {
     private HttpServletRequest http;
 
     @GET
+    @Operation(operationId = "getVerdict", summary = "Get the verdict on a code, with its proof")
+    @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
     public JsonObject verdict(
-            @PathParam("gtin") String gtin,
-            @PathParam("serial") String serial,
-            @QueryParam("region") @Nullable String region,
-            @QueryParam("lang") @Nullable String language) {
-        return answer(gtin, serial, Optional.ofNullable(region), Optional.ofNullable(language));
+            @BeanParam ItemAddress address,
+            @QueryParam("region") @Parameter(description = "An ISO 3166-2 code like DE-HH; adds the check of the place") @Nullable String region,
+            @QueryParam("lang") @Parameter(description = "zh-CN for a headline in Chinese") @Nullable String language) {
+        return answer(address, Optional.ofNullable(region), Optional.ofNullable(language));
     }
 
-    /** The verdict with a check of the place: {@code {"region":"DE-HH"}} or {@code {"city":"Hamburg"}}; coordinates are not accepted. */
     @POST
     @Path("checks")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public JsonObject check(@PathParam("gtin") String gtin, @PathParam("serial") String serial, JsonObject request) {
-        String region =
-                Requests.optionalText(request, "region").orElseGet(() -> region(Requests.text(request, "city")));
-        return answer(gtin, serial, Optional.of(region), Optional.empty());
+    @Operation(operationId = "checkItemAtPlace", summary = "Get the verdict for a region or city")
+    @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
+    public JsonObject check(@BeanParam ItemAddress address, PlaceCheck request) {
+        String region = request.region().orElseGet(() -> region(Requests.text(request.city(), "city")));
+        return answer(address, Optional.of(region), Optional.empty());
     }
 
     /** The region of a city, if all cities with this name are in one region. */
@@ -88,21 +103,18 @@ public class ItemsResource {
         return regions.get(0);
     }
 
-    private JsonObject answer(String gtin, String serial, Optional<String> region, Optional<String> language) {
-        if (!gtin.matches("[0-9]{14}")) {
-            throw Requests.refuse("GTIN", "A GTIN in this address has 14 digits.");
-        }
+    private JsonObject answer(ItemAddress address, Optional<String> region, Optional<String> language) {
+        address.refuseMalformedGtin();
         if (region.isPresent() && !region.get().matches(REGION)) {
             throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
         }
         ProvableVerdict answer = verifying.checkToProve(
-                Optional.of(gtin).filter(given -> !given.equals(NO_GTIN)),
-                serial,
+                address.namedGtin(), address.serial(),
                 region,
                 Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader));
         Verdict verdict = answer.verdict();
         if (verdict.state() == State.UNKNOWN) {
-            guesses.unknownCode(serial);
+            guesses.unknownCode(address.serial());
         }
         return VerdictJson.of(
                 verdict,

@@ -1,26 +1,43 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.HandingOn;
-import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.security.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Invitations to take an item over. Keys stand in bodies, because addresses are logged. */
 @Path("items/{gtin}/{serial}")
 @Produces("application/json")
 @RequestScoped
 public class OffersResource {
+    public record OfferReading(@Schema(description = "The invitation's public key, in base64") String invite) {}
+
+    public record OfferAnswer(
+            @Schema(description = "Its end, in milliseconds since 1970") long notAfter,
+            @Schema(description = "Whether it is a present, which is handed over when it is accepted") boolean present,
+            @Schema(description = "The key of whoever is ready to take the item, or empty") String taker) {}
+
+    public record OfferAcceptance(
+            @Schema(description = "The invitation's public key, in base64") String invite,
+            @Schema(description = "The taker's public key, in base64") String k,
+            @Schema(description = "The acceptance, signed by the invitation's key (docs/spec/entries.md)") String byInvite,
+            @Schema(description = "The acceptance, signed by the taker's key") String byTaker) {}
+
+    public record OwnerTransfer(
+            @Schema(description = "The invitation's public key, in base64") String invite,
+            @Schema(description = "The taker's public key, in base64") String k,
+            @Schema(description = "The owner's signature of the offer (docs/spec/entries.md)") String sig) {}
+
     @Inject
     private OwnerCalls calls;
 
@@ -31,58 +48,61 @@ public class OffersResource {
     @Path("offers")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public void invite(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "openOffer", summary = "Open an invitation to take an item over")
+    public void invite(@BeanParam ItemAddress address, OfferRequest request) {
         OwnerCalls.granted(handing.invite(
                 calls.item(address),
-                OwnerCalls.signed(request),
-                Requests.optionalText(request, "offerSig").orElse("")));
+                request.signed(),
+                request.offerSig().orElse("")));
     }
 
     @POST
     @Path("offers/readings")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public JsonObject read(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "readOffer", summary = "Get an invitation's end and its taker")
+    public OfferAnswer read(@BeanParam ItemAddress address, OfferReading request) {
         HandingOn.OpenOffer offer =
-                OwnerCalls.granted(handing.find(calls.item(address), Requests.text(request, "invite")));
-        return JsonFactory.object()
-                .add("notAfter", offer.notAfter())
-                .add("present", offer.isPresent())
-                .add("taker", offer.taker().key())
-                .build();
+                OwnerCalls.granted(handing.find(calls.item(address), request.invite()));
+        return new OfferAnswer(offer.notAfter(), offer.isPresent(), offer.taker().key());
     }
 
     @POST
     @Path("offers/acceptances")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public Response accept(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "acceptOffer", summary = "Be ready to take the item")
+    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    public Response accept(@BeanParam ItemAddress address, OfferAcceptance request) {
         return OwnerCalls.waiting(handing.accept(
                 calls.item(address),
-                Requests.text(request, "invite"),
+                request.invite(),
                 new HandingOn.Acceptance(
-                        Requests.text(request, "k"),
-                        Requests.text(request, "byInvite"),
-                        Requests.text(request, "byTaker"))));
+                        request.k(),
+                        request.byInvite(),
+                        request.byTaker())));
     }
 
     @POST
     @Path("offers/cancellations")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public void cancel(@Context UriInfo address, JsonObject request) {
-        OwnerCalls.granted(handing.cancel(calls.item(address), OwnerCalls.signed(request)));
+    @Operation(operationId = "cancelOffer", summary = "End an invitation", description = "Signed with the act cancel; for is empty.")
+    public void cancel(@BeanParam ItemAddress address, SignedRequest request) {
+        OwnerCalls.granted(handing.cancel(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("transfers")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public Response handOver(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "transferItem", summary = "Hand the item over")
+    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    public Response handOver(@BeanParam ItemAddress address, OwnerTransfer request) {
         return OwnerCalls.waiting(handing.handOver(
                 calls.item(address),
-                Requests.text(request, "invite"),
-                Requests.text(request, "k"),
-                Requests.text(request, "sig")));
+                request.invite(),
+                request.k(),
+                request.sig()));
     }
 }

@@ -1,22 +1,17 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItems;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
-import com.jitrace.app.consumer.ownership.OwnerRequest;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 
 /** What the resources for owners share: the item of the address, and answers. Owners sign their requests and have no account. */
 @Dependent
@@ -33,23 +28,13 @@ class OwnerCalls {
         this.guesses = guesses;
     }
 
-    OwnableItem item(UriInfo address) {
-        String gtin = address.getPathParameters().getFirst("gtin");
-        String serial = address.getPathParameters().getFirst("serial");
-        return items.find(serial)
-                .filter(item -> gtin.equals(ItemsResource.NO_GTIN)
-                        || gtin.equals(item.issued().gtin().value()))
+    OwnableItem item(ItemAddress address) {
+        return items.find(address.serial())
+                .filter(item -> address.namedGtin().map(item.issued().gtin().value()::equals).orElse(true))
                 .orElseThrow(() -> {
-                    guesses.unknownCode(serial);
+                    guesses.unknownCode(address.serial());
                     return refusal(OwnerRefusal.UNKNOWN_CODE);
                 });
-    }
-
-    static OwnerRequest signed(JsonObject request) {
-        return new OwnerRequest(
-                Requests.text(request, "for"),
-                Requests.longWhole(request, "notAfter", Long.MAX_VALUE),
-                Requests.text(request, "sig"));
     }
 
     /** The value; throws the refusal. */
@@ -62,9 +47,7 @@ class OwnerCalls {
 
     /** 202 with the owner sequence that the item has once the act is final. */
     static Response waiting(OwnerAnswer<Long> answer) {
-        return Response.accepted(JsonFactory.object()
-                        .add("sequence", granted(answer).longValue())
-                        .build())
+        return Response.accepted(new OwnerSequence(granted(answer)))
                 .build();
     }
 

@@ -1,31 +1,34 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.certificate.CertifyingOwners;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.ShowingOwnership;
-import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** What an owner shows to others: proof links and certificates. */
 @Path("items/{gtin}/{serial}")
 @Produces("application/json")
 @RequestScoped
 public class OwnerProofsResource {
+    public record ProofLinkAnswer(@Schema(description = "The link is /own/ and this number") String number) {}
+
     @Inject
     private OwnerCalls calls;
 
@@ -45,26 +48,27 @@ public class OwnerProofsResource {
     @Path("proofs")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public JsonObject show(@Context UriInfo address, JsonObject request) {
-        return JsonFactory.object()
-                .add("number", OwnerCalls.granted(showing.show(calls.item(address), OwnerCalls.signed(request))))
-                .build();
+    @Operation(operationId = "openProofLink", summary = "Open a proof link", description = "Signed with the act show; for is up to 120 characters.")
+    public ProofLinkAnswer show(@BeanParam ItemAddress address, SignedRequest request) {
+        return new ProofLinkAnswer(OwnerCalls.granted(showing.show(calls.item(address), request.signed())));
     }
 
     @POST
     @Path("proofs/endings")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public void end(@Context UriInfo address, JsonObject request) {
-        OwnerCalls.granted(showing.end(calls.item(address), OwnerCalls.signed(request)));
+    @Operation(operationId = "endProofLink", summary = "End a proof link", description = "Signed with the act end; for is the link's number.")
+    public void end(@BeanParam ItemAddress address, SignedRequest request) {
+        OwnerCalls.granted(showing.end(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("proofs/answers")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public void answer(@Context UriInfo address, JsonObject request) {
-        OwnerCalls.granted(showing.answer(calls.item(address), OwnerCalls.signed(request)));
+    @Operation(operationId = "answerProofChallenge", summary = "Give a live answer", description = "Signed with the act answer; for is four digits.")
+    public void answer(@BeanParam ItemAddress address, SignedRequest request) {
+        OwnerCalls.granted(showing.answer(calls.item(address), request.signed()));
     }
 
     @POST
@@ -72,10 +76,12 @@ public class OwnerProofsResource {
     @Produces({"application/pdf", "application/vc", "application/vc+jwt"})
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public Response certify(@Context UriInfo address, JsonObject request) {
-        OwnerRequest signed = OwnerCalls.signed(request);
+    @Operation(operationId = "createCertificate", summary = "Get a certificate as a file", description = "Signed with the act certificate; for is pdf, json or jwt.")
+    @APIResponse(responseCode = "200", description = "The certificate", content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "application/vc"), @Content(mediaType = "application/vc+jwt")})
+    public Response certify(@BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
+        OwnerRequest signed = request.signed();
         OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
-        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, Requests.language(address)));
+        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, language.chosen()));
         return Response.ok(file, CertifyingOwners.FORMS.get(signed.subject())).build();
     }
 }

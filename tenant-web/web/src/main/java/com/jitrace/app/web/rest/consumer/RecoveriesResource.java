@@ -1,29 +1,40 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.security.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.RecoveringItems;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
-import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.security.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** A new key for an item whose owner has lost the old one. */
 @Path("items/{gtin}/{serial}/recoveries")
 @Produces("application/json")
 @RequestScoped
 public class RecoveriesResource {
+    public record RecoveryRequest(@Schema(description = "The hidden code") String inner, @Schema(description = "The new public key, in base64") String k, @Schema(description = "Why the brand should believe it") String words) {}
+
+    public record RecoveryKey(@Schema(description = "The new public key, in base64") String k) {}
+
+    public record RecoveryCompletion(@Schema(description = "The new public key, in base64") String k, @Schema(description = "By the new key (docs/spec/entries.md)") String sig) {}
+
+    public record RecoveryAnswer(RecoveryCase.Stage stage) {
+        static RecoveryAnswer of(OwnerAnswer<RecoveryCase.Stage> answer) {
+            return new RecoveryAnswer(OwnerCalls.granted(answer));
+        }
+    }
+
     @Inject
     private OwnerCalls calls;
 
@@ -36,45 +47,44 @@ public class RecoveriesResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public JsonObject ask(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
+    public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
         OwnableItem item = calls.item(address);
-        return stage(guesses.hiddenCode(
+        return RecoveryAnswer.of(guesses.hiddenCode(
                 item,
                 () -> recovering.ask(
                         item,
-                        Requests.text(request, "inner"),
-                        Requests.text(request, "k"),
-                        Requests.text(request, "words"))));
+                        request.inner(),
+                        request.k(),
+                        request.words())));
     }
 
     @POST
     @Path("readings")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public JsonObject follow(@Context UriInfo address, JsonObject request) {
-        return stage(recovering.follow(calls.item(address), Requests.text(request, "k")));
+    @Operation(operationId = "readRecovery", summary = "Get the stage of a recovery")
+    public RecoveryAnswer follow(@BeanParam ItemAddress address, RecoveryKey request) {
+        return RecoveryAnswer.of(recovering.follow(calls.item(address), request.k()));
     }
 
     @POST
     @Path("cancellations")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public void withdraw(@Context UriInfo address, JsonObject request) {
-        recovering.withdraw(calls.item(address), Requests.text(request, "k"));
+    @Operation(operationId = "cancelRecovery", summary = "Take the request for a new key back")
+    public void withdraw(@BeanParam ItemAddress address, RecoveryKey request) {
+        recovering.withdraw(calls.item(address), request.k());
     }
 
     @POST
     @Path("completions")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    public Response finish(@Context UriInfo address, JsonObject request) {
+    @Operation(operationId = "completeRecovery", summary = "Finish a recovery", description = "Possible 14 days after the brand's announcement.")
+    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    public Response finish(@BeanParam ItemAddress address, RecoveryCompletion request) {
         return OwnerCalls.waiting(
-                recovering.finish(calls.item(address), Requests.text(request, "k"), Requests.text(request, "sig")));
-    }
-
-    private static JsonObject stage(OwnerAnswer<RecoveryCase.Stage> answer) {
-        return JsonFactory.object()
-                .add("stage", OwnerCalls.granted(answer).name())
-                .build();
+                recovering.finish(calls.item(address), request.k(), request.sig()));
     }
 }

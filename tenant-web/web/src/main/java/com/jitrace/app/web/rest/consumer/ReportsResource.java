@@ -1,26 +1,26 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Consumers' reports to the signed-in organisation. */
 @Path("reports")
@@ -28,36 +28,64 @@ import java.util.Arrays;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
 public class ReportsResource {
+    @Schema(description = "A consumer's report of a problem")
+    public record ConsumerReport(
+            String id,
+            @Schema(description = "By which the consumer knows it") String reference,
+            String gtin,
+            @Schema(description = "The item's code") String serial,
+            @Schema(description = "The state of the verdict at that time") String seen,
+            ReportKind kind,
+            String details,
+            String shop,
+            @Schema(description = "ISO 3166-2, or empty") String region,
+            String city,
+            @Schema(description = "How to reach the consumer, or empty") String contact,
+            ReportStatus status,
+            @Schema(description = "The organisation's answer, or empty") String answer,
+            @Schema(description = "Milliseconds since 1970") long time,
+            @Schema(description = "Not in lists: the SHA-256 of each photo") Optional<List<String>> photos) {
+
+        static ConsumerReport of(ProblemReport report, Optional<List<String>> photos) {
+            ProblemReport.Subject subject = report.subject();
+            ReportWords words = report.words();
+            return new ConsumerReport(
+                    report.id(), report.reference(), subject.gtin(), subject.serial(), subject.seen(), words.kind(), words.details(), words.shop(),
+                    words.region(), words.city(), report.contact(), report.status(), report.answer(), report.reportedAt(), photos);
+        }
+    }
+
+    public record ConsumerReportReply(
+            @Schema(implementation = ReportStatus.class) String status,
+            @Schema(description = "For the consumer; up to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters") Optional<String> answer) {}
+
     @Inject
     private HandlingReports handling;
 
     @GET
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        handling.all().forEach(report -> rows.add(json(report)));
-        return rows.build();
+    @Operation(operationId = "listConsumerReports", summary = "List consumers' reports", description = "The newest 200.")
+    public List<ConsumerReport> all() {
+        return handling.all().stream().map(report -> ConsumerReport.of(report, Optional.empty())).toList();
     }
 
     @GET
     @Path("{id}")
-    public JsonObject one(@PathParam("id") String id) {
-        return json(handling.find(id).orElseThrow(Requests::notFound))
-                .add("photos", JsonFactory.array(handling.list(id)))
-                .build();
+    @Operation(operationId = "getConsumerReport", summary = "Get a consumer's report with its photos")
+    public ConsumerReport one(@PathParam("id") String id) {
+        return ConsumerReport.of(handling.find(id).orElseThrow(Requests::notFound), Optional.of(handling.list(id)));
     }
 
-    /** {@code {"status":"OPEN"|"CLOSED","answer":"…"}}; closing a report deletes the consumer's contact data. */
     @POST
     @Path("{id}/answers")
     @Consumes("application/json")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
-    public Response answer(@PathParam("id") String id, JsonObject request) {
-        String wanted = Requests.text(request, "status");
+    @Operation(operationId = "answerConsumerReport", summary = "Answer or close a consumer's report", description = "Closing deletes the consumer's contact data.")
+    public void answer(@PathParam("id") String id, ConsumerReportReply request) {
         ReportStatus status = Arrays.stream(ReportStatus.values())
-                .filter(one -> one.name().equals(wanted))
+                .filter(one -> one.name().equals(request.status()))
                 .findFirst()
                 .orElseThrow(() -> Requests.refuse("STATUS", "The status is NEW, OPEN or CLOSED."));
-        String answer = Requests.optionalText(request, "answer").orElse("");
+        String answer = request.answer().orElse("");
         if (answer.length() > HandlingReports.ANSWER_CHARACTERS_MAX) {
             throw Requests.refuse(
                     "ANSWER", "An answer has at most " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters.");
@@ -65,24 +93,5 @@ public class ReportsResource {
         if (!handling.answer(id, status, answer)) {
             throw Requests.notFound();
         }
-        return Response.noContent().build();
-    }
-
-    private static JsonObjectBuilder json(ProblemReport report) {
-        return JsonFactory.object()
-                .add("id", report.id())
-                .add("reference", report.reference())
-                .add("gtin", report.subject().gtin())
-                .add("serial", report.subject().serial())
-                .add("seen", report.subject().seen())
-                .add("kind", report.words().kind().name())
-                .add("details", report.words().details())
-                .add("shop", report.words().shop())
-                .add("region", report.words().region())
-                .add("city", report.words().city())
-                .add("contact", report.contact())
-                .add("status", report.status().name())
-                .add("answer", report.answer())
-                .add("time", report.reportedAt());
     }
 }

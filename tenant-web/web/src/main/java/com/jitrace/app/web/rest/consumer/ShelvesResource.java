@@ -1,24 +1,30 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.consumer.ownership.KeepingShelves;
-import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Owners' encrypted lists. A name stands in the body, because addresses are logged. */
 @Path("shelves")
 @Produces("application/json")
 @RequestScoped
 public class ShelvesResource {
+    public record ShelfRequest(@Schema(description = "64 hex digits (docs/spec/owners.md)") String name, @Schema(description = "The encrypted list, in base64") String content) {}
+
+    public record ShelfName(@Schema(description = "64 hex digits (docs/spec/owners.md)") String name) {}
+
+    public record ShelfContent(@Schema(description = "The encrypted list, in base64; empty when there is none") String content) {}
+
     @Inject
     private KeepingShelves shelves;
 
@@ -30,12 +36,13 @@ public class ShelvesResource {
 
     @POST
     @Consumes("application/json")
-    public void write(JsonObject request) {
-        String name = Requests.text(request, "name");
+    @Operation(operationId = "writeShelf", summary = "Keep an owner's encrypted list")
+    public void write(ShelfRequest request) {
+        String name = request.name();
         if (shelves.read(name).isEmpty()) {
             OwnerCalls.unlessTooSoon(visitors.makeShelf(ClientAddress.of(http)));
         }
-        if (!shelves.write(name, Requests.text(request, "content"))) {
+        if (!shelves.write(name, request.content())) {
             throw Requests.refuse(
                     "SHELF",
                     "A name has 64 hex digits, a content up to " + KeepingShelves.CONTENT_CHARACTERS_MAX
@@ -46,9 +53,8 @@ public class ShelvesResource {
     @POST
     @Path("readings")
     @Consumes("application/json")
-    public JsonObject read(JsonObject request) {
-        return JsonFactory.object()
-                .add("content", shelves.read(Requests.text(request, "name")).orElse(""))
-                .build();
+    @Operation(operationId = "readShelf", summary = "Fetch an owner's encrypted list")
+    public ShelfContent read(ShelfName request) {
+        return new ShelfContent(shelves.read(request.name()).orElse(""));
     }
 }

@@ -1,0 +1,84 @@
+package com.jitrace.app.web.rest.consumer;
+
+import com.jitrace.app.consumer.ownership.ClaimingItems;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.ownership.Purchase;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** An item's first owner: the person who knows its hidden code (docs/spec/owners.md). */
+@Path("items/{gtin}/{serial}/claims")
+@Produces("application/json")
+@RequestScoped
+public class ClaimsResource {
+    public record HiddenCodeCheck(@Schema(description = "The hidden code") String inner) {}
+
+    public record OwnerClaim(
+            @Schema(description = "The hidden code") String inner,
+            @Schema(description = "The new owner's public key, in base64") String k,
+            @Schema(description = "The claim, signed by that key (docs/spec/entries.md)") String sig,
+            @Schema(description = "If no sale is recorded: where it was bought, as an ISO 3166-2 code") Optional<String> region,
+            @Schema(description = "With a region: a known city in it") Optional<String> city,
+            @Schema(description = "With a region: when it was bought, like 2026-12-24") Optional<String> day)
+            implements HasAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("region") ? Set.of() : Set.of("city", "day");
+        }
+
+        Optional<Purchase> purchase() {
+            try {
+                return region.map(named -> new Purchase(named, city.orElse(""), LocalDate.parse(Requests.text(day, "day"))));
+            } catch (DateTimeParseException e) {
+                throw Requests.refuse("FIELD_FORM", "The day is written like 2026-12-24.");
+            }
+        }
+    }
+
+    @Inject
+    private OwnerCalls calls;
+
+    @Inject
+    private GuessPrices guesses;
+
+    @Inject
+    private ClaimingItems claiming;
+
+    @POST
+    @Path("checks")
+    @Consumes("application/json")
+    @NeedsScope(Scope.READ)
+    @Operation(operationId = "checkHiddenCode", summary = "Compare the hidden code", description = "Records nothing, but wrong codes are counted and slow the client down.")
+    public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
+        OwnableItem item = calls.item(address);
+        OwnerCalls.granted(guesses.hiddenCode(item, () -> claiming.checkHiddenCode(item, request.inner())));
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.READ)
+    @Operation(operationId = "claimItem", summary = "Become the first owner")
+    @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
+    public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
+        OwnableItem item = calls.item(address);
+        return OwnerCalls.waiting(
+                guesses.hiddenCode(item, () -> claiming.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
+    }
+}
