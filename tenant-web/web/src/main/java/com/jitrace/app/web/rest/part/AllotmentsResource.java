@@ -1,18 +1,17 @@
 package com.jitrace.app.web.rest.part;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.Allotting;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -27,46 +26,34 @@ import java.util.List;
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class AllotmentsResource {
+    public record AllotmentRequest(@Schema(description = "The supplier's party") String party, @Schema(description = "The part number's id") String product, @Schema(description = "The most codes that the supplier may draw in total") long codes) {}
+
+    public record AllotmentAnswer(long granted, @Schema(description = "Codes drawn so far, which count against the grant") long drawn) {}
+
+    public record AllotmentRow(@Schema(description = "The supplier's party") String party, @Schema(description = "The supplier's name") String supplier, @Schema(description = "The part number's id") String product, @Schema(description = "The part number's name") String part, long granted, long drawn) {}
+
     @Inject
     private Allotting allotting;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        allotting
-                .all()
-                .forEach(row -> rows.add(JsonFactory.object()
-                        .add("party", row.party())
-                        .add("supplier", row.supplier())
-                        .add("product", row.product())
-                        .add("part", row.part())
-                        .add("granted", row.granted())
-                        .add("drawn", row.drawn())));
-        return rows.build();
+    @Operation(operationId = "listAllotments", summary = "List the codes granted to suppliers")
+    public List<AllotmentRow> all() {
+        return allotting.all().stream()
+                .map(row -> new AllotmentRow(row.party(), row.supplier(), row.product(), row.part(), row.granted(), row.drawn()))
+                .toList();
     }
 
-    /** {@code {"party":"the supplier's","product":"…","codes":1000}}: the most codes that the supplier may draw in total. */
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    public Response grant(JsonObject request) {
-        Allotting.Outcome outcome = allotting.grant(
-                Requests.text(request, "party"),
-                Requests.text(request, "product"),
-                Requests.longWhole(request, "codes", Long.MAX_VALUE));
-        if (outcome instanceof Allotting.Granted granted) {
-            return Response.ok(JsonFactory.object()
-                            .add("granted", granted.granted())
-                            .add("drawn", granted.drawn())
-                            .build())
-                    .build();
-        }
-        Allotting.NotGranted not = (Allotting.NotGranted) outcome;
-        if (not.code().equals("part.unknown")) {
-            throw Requests.notFound();
-        }
-        return Answers.refused(
-                "NOT_GRANTED", "Nothing was granted", List.of(Answers.Fault.of("", not.code(), not.argument())));
+    @Operation(operationId = "grantCodes", summary = "Grant codes to a supplier")
+    @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
+    public Response grant(AllotmentRequest request) {
+        return switch (allotting.grant(request.party(), request.product(), request.codes())) {
+            case Allotting.Granted granted -> Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn())).build();
+            case Allotting.NotGranted not when not.code().equals("part.unknown") -> throw Requests.notFound();
+            case Allotting.NotGranted not -> Answers.refused("NOT_GRANTED", "Nothing was granted", List.of(Answers.Fault.of("", not.code(), not.argument())));
+        };
     }
 }

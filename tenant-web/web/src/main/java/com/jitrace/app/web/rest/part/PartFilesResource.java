@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import com.jitrace.app.web.security.BodyLimit;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
@@ -30,27 +33,29 @@ public class PartFilesResource {
     @Inject
     private PartFiles files;
 
-    /** Stores the body, a PDF document of up to 10 MB; the answer has the SHA-256 by which a specification or a record refers to it. */
     @POST
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "uploadPartFile", summary = "Upload a drawing or certificate", description = "The body is a PDF document of up to 10 MB. The answer has the SHA-256 by which a specification or a record refers to it.")
     public Response take(InputStream upload) {
         return MediaResource.answer(files.take(upload));
     }
 
-    /** A file of this organisation's parts, whether uploaded or received with a shipment. */
     @GET
     @Path("{sha256}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "getPartFile", summary = "Download a file of a part", description = "A file of this organisation's parts, whether uploaded or received with a shipment.")
+    @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response find(@PathParam("sha256") String hash) {
         return answer(files.find(hash).orElseThrow(Requests::notFound));
     }
 
-    /** A drawing or document of a part number for which the signed-in supplier, as {@code party}, has an allotment. */
     @GET
     @Path("{party}/{product}/{sha256}")
     @Allowed(Role.SUPPLIER)
+    @Operation(operationId = "getPartDrawing", summary = "Download a manufacturer's drawing", description = "A drawing or document of a part number for which the supplier, as this party, has been granted codes.")
+    @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response drawing(
             @PathParam("party") String party, @PathParam("product") String product, @PathParam("sha256") String hash) {
         return answer(files.findDrawing(party, product, hash).orElseThrow(Requests::notFound));

@@ -1,18 +1,17 @@
 package com.jitrace.app.web.rest.part;
 
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import java.util.List;
+import com.jitrace.app.supply.part.Tracing;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.Specifying;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -26,54 +25,43 @@ import jakarta.ws.rs.Produces;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartsResource {
+    public record PartNumberAnswer(@Schema(description = "The product's id") String product, String name, String gtin, Tracing tracing, @Schema(description = "Of the newest specification, from 1") int version, String writtenBy, @Schema(description = "Milliseconds since 1970") long writtenAt, PartSpecification specification) {
+        static PartNumberAnswer of(Specifying.Row row) {
+            return new PartNumberAnswer(row.product().id(), row.product().name(), row.product().gtin(), row.number().tracing(),
+                    row.specification().version(), row.specification().writtenBy(), row.specification().writtenAt(),
+                    PartSpecification.of(row.specification().specification()));
+        }
+    }
+
+    public record SpecificationAnswer(@Schema(description = "From 1; unchanged when the specification is the same") int version, String hash) {}
+
     @Inject
     private Specifying specifying;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonArray all() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        specifying.all().forEach(row -> rows.add(json(row)));
-        return rows.build();
+    @Operation(operationId = "listPartNumbers", summary = "List part numbers")
+    public List<PartNumberAnswer> all() {
+        return specifying.all().stream().map(PartNumberAnswer::of).toList();
     }
 
     @GET
     @Path("{product}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public JsonObject one(@PathParam("product") String product) {
-        return specifying.find(product).map(row -> json(row).build()).orElseThrow(Requests::notFound);
+    @Operation(operationId = "getPartNumber", summary = "Get a part number with its specification")
+    public PartNumberAnswer one(@PathParam("product") String product) {
+        return specifying.find(product).map(PartNumberAnswer::of).orElseThrow(Requests::notFound);
     }
 
-    /**
-     * Makes a product a part number, or adds the next version of its specification: {@code
-     * {"tracing":"PIECE"|"LOT"|"NONE","characteristics":[{"name", "nominal","lower","upper","unit"}|{"name","words"}, each with "required" (default
-     * true) and "confidential" (default false)],"attachments": [{"kind":"DRAWING"|"DOCUMENT","title","sha256"}]}}; decimals are strings.
-     */
     @POST
     @Path("{product}")
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
-    public JsonObject specify(@PathParam("product") String product, JsonObject request) {
-        Specifying.Outcome outcome =
-                specifying.specify(product, PartJson.tracing(request), PartJson.specification(request));
-        if (outcome instanceof Specifying.Specified specified) {
-            return JsonFactory.object()
-                    .add("version", specified.version())
-                    .add("hash", specified.hash())
-                    .build();
-        }
-        throw Requests.notFound();
-    }
-
-    private static JsonObjectBuilder json(Specifying.Row row) {
-        return JsonFactory.object()
-                .add("product", row.product().id())
-                .add("name", row.product().name())
-                .add("gtin", row.product().gtin())
-                .add("tracing", row.number().tracing().name())
-                .add("version", row.specification().version())
-                .add("writtenBy", row.specification().writtenBy())
-                .add("writtenAt", row.specification().writtenAt())
-                .add("specification", PartJson.json(row.specification().specification()));
+    @Operation(operationId = "specifyPart", summary = "Write the next specification of a part", description = "Makes a product a part number, or adds the next version of its specification.")
+    public SpecificationAnswer specify(@PathParam("product") String product, SpecificationRequest request) {
+        return switch (specifying.specify(product, request.chosenTracing(), request.specification())) {
+            case Specifying.Specified specified -> new SpecificationAnswer(specified.version(), specified.hash());
+            case Specifying.UnknownProduct unknown -> throw Requests.notFound();
+        };
     }
 }

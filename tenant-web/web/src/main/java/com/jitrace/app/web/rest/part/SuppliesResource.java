@@ -1,19 +1,21 @@
 package com.jitrace.app.web.rest.part;
 
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import com.jitrace.app.supply.part.Tracing;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.DrawingCodes;
 import com.jitrace.app.supply.part.Supplying;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -30,90 +32,72 @@ import java.util.List;
 @RequestScoped
 @Allowed(Role.SUPPLIER)
 public class SuppliesResource {
+    public record SupplyOffer(@Schema(description = "The supplier's own party for this manufacturer") String party, @Schema(description = "The manufacturer's name") String manufacturer, @Schema(description = "The manufacturer's party, for shipments") String addressee, String product, String name, String gtin, Tracing tracing, @Schema(description = "Of the specification") int version, PartSpecification specification, @Schema(description = "The most codes that may be drawn in total") long granted, long drawn, @Schema(description = "Whether the supplier may register parts now") boolean authorised) {
+        static SupplyOffer of(Supplying.Offer offer) {
+            Supplying.Part part = offer.part();
+            return new SupplyOffer(offer.party(), offer.manufacturer(), offer.addressee(), part.product(), part.name(), part.gtin(), part.tracing(),
+                    part.version(), PartSpecification.of(part.specification()), offer.granted(), offer.drawn(), offer.authorised());
+        }
+    }
+
+    public record CodeDraw(String party, @Schema(description = "The batch") String ref, String product, String name, int count, @Schema(enumeration = {"WAITING", "THERE", "GIVEN_UP"}, description = "The codes can be downloaded once it is THERE") String state, @Schema(description = "How often the list was downloaded") int fetched) {
+        static CodeDraw of(Supplying.Drawn draw) {
+            String state = draw.there() ? "THERE" : draw.givenUp() ? "GIVEN_UP" : "WAITING";
+            return new CodeDraw(draw.party(), draw.ref(), draw.product(), draw.name(), draw.count(), state, draw.fetched());
+        }
+    }
+
+    public record CodeDrawRequest(@Schema(description = "The supplier's own party, from /supplies") String party, String product, int count) {}
+
+    public record CodeDrawAnswer(@Schema(description = "The new batch") String ref) {}
+
     @Inject
     private Supplying supplying;
 
     @Inject
     private DrawingCodes drawing;
 
-    /** {@code "party"} is the supplier's own party for the manufacturer, {@code "addressee"} the manufacturer's party for shipments. */
     @GET
-    public JsonArray offers() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        supplying
-                .offers()
-                .forEach(offer -> rows.add(JsonFactory.object()
-                        .add("party", offer.party())
-                        .add("manufacturer", offer.manufacturer())
-                        .add("addressee", offer.addressee())
-                        .add("product", offer.part().product())
-                        .add("name", offer.part().name())
-                        .add("gtin", offer.part().gtin())
-                        .add("tracing", offer.part().tracing().name())
-                        .add("version", offer.part().version())
-                        .add("specification", PartJson.json(offer.part().specification()))
-                        .add("granted", offer.granted())
-                        .add("drawn", offer.drawn())
-                        .add("authorised", offer.authorised())));
-        return rows.build();
+    @Operation(operationId = "listSupplies", summary = "List what a supplier may make")
+    public List<SupplyOffer> offers() {
+        return supplying.offers().stream().map(SupplyOffer::of).toList();
     }
 
     @GET
     @Path("draws")
-    public JsonArray drawn() {
-        JsonArrayBuilder rows = JsonFactory.array();
-        supplying
-                .drawn()
-                .forEach(draw -> rows.add(JsonFactory.object()
-                        .add("party", draw.party())
-                        .add("ref", draw.ref())
-                        .add("product", draw.product())
-                        .add("name", draw.name())
-                        .add("count", draw.count())
-                        .add("state", draw.there() ? "THERE" : draw.givenUp() ? "GIVEN_UP" : "WAITING")
-                        .add("fetched", draw.fetched())));
-        return rows.build();
+    @Operation(operationId = "listCodeDraws", summary = "List the codes that a supplier drew")
+    public List<CodeDraw> drawn() {
+        return supplying.drawn().stream().map(CodeDraw::of).toList();
     }
 
-    /** Draws codes: {@code {"party":"…","product":"…","count":100}}; they can be downloaded once their state is THERE. */
     @POST
     @Path("draws")
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    public Response draw(JsonObject request) {
-        DrawingCodes.Outcome outcome = drawing.draw(
-                Requests.text(request, "party"), Requests.text(request, "product"), Requests.whole(request, "count"));
-        if (outcome instanceof DrawingCodes.Drawn drawn) {
-            return Response.accepted(
-                            JsonFactory.object().add("ref", drawn.ref()).build())
-                    .location(URI.create("/api/v1/supplies/draws"))
-                    .build();
-        }
-        DrawingCodes.NotDrawn not = (DrawingCodes.NotDrawn) outcome;
-        if (not.code().equals("part.unknown")) {
-            throw Requests.notFound();
-        }
-        return Answers.refused(
-                "NOT_DRAWN", "No codes were drawn", List.of(Answers.Fault.of("", not.code(), not.argument())));
+    @Operation(operationId = "drawCodes", summary = "Draw codes", description = "They can be downloaded once the state of the draw is THERE.")
+    @APIResponseSchema(value = CodeDrawAnswer.class, responseCode = "202")
+    public Response draw(CodeDrawRequest request) {
+        return switch (drawing.draw(request.party(), request.product(), request.count())) {
+            case DrawingCodes.Drawn drawn -> Response.accepted(new CodeDrawAnswer(drawn.ref())).location(URI.create("/api/v1/supplies/draws")).build();
+            case DrawingCodes.NotDrawn not when not.code().equals("part.unknown") -> throw Requests.notFound();
+            case DrawingCodes.NotDrawn not -> Answers.refused("NOT_DRAWN", "No codes were drawn", List.of(Answers.Fault.of("", not.code(), not.argument())));
+        };
     }
 
-    /** The codes of a draw as CSV. The manufacturer sees every download, and there can be five. */
     @POST
     @Path("draws/{ref}/lists")
     @Produces({"text/csv", "application/json"})
     @NeedsScope(Scope.CODES)
+    @Operation(operationId = "downloadDrawnCodes", summary = "Download the codes of a draw as CSV", description = "The manufacturer sees every download, and there can be five.")
+    @APIResponse(responseCode = "200", description = "The columns item, gtin, code and link", content = @Content(mediaType = "text/csv"))
     public Response list(@PathParam("ref") String ref) {
-        DrawingCodes.Fetch fetch = drawing.fetch(ref);
-        if (fetch instanceof DrawingCodes.Fetched fetched) {
-            return Response.ok(fetched.csv(), "text/csv; charset=utf-8")
+        return switch (drawing.fetch(ref)) {
+            case DrawingCodes.Fetched fetched -> Response.ok(fetched.csv(), "text/csv; charset=utf-8")
                     .header("Content-Disposition", "attachment; filename=\"" + fetched.ref() + ".csv\"")
                     .header("Cache-Control", "no-store")
                     .build();
-        }
-        if (fetch instanceof DrawingCodes.NotFetched not) {
-            return Answers.refused(
-                    "NOT_FETCHED", "No codes were given out", List.of(Answers.Fault.of(ref, not.code())));
-        }
-        throw Requests.notFound();
+            case DrawingCodes.NotFetched not -> Answers.refused("NOT_FETCHED", "No codes were given out", List.of(Answers.Fault.of(ref, not.code())));
+            case DrawingCodes.Unknown unknown -> throw Requests.notFound();
+        };
     }
 }
