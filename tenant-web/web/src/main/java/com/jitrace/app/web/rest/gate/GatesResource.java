@@ -1,13 +1,17 @@
 package com.jitrace.app.web.rest.gate;
 
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.receiving.DecidedScans;
@@ -17,10 +21,6 @@ import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.receiving.TakingSnapshots;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -31,7 +31,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
-import java.util.HashSet;
 import java.util.List;
 
 /** Receiving gates and their scans. */
@@ -41,6 +40,21 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class GatesResource {
+    public record GateAnswer(String id, String name, String region, String site, Sampling.Plan sampling, @Schema(description = "Every n-th part is measured, or the first n of each lot") int n, @Schema(description = "How many it has made") long decisions, @Schema(description = "The ids of its part numbers") List<String> products) {
+        static GateAnswer of(OpeningGates.View view) {
+            ReceivingGate gate = view.gate();
+            return new GateAnswer(gate.id(), gate.name(), gate.region(), gate.site(), gate.sampling().plan(), gate.sampling().n(), gate.decisions(), view.products());
+        }
+    }
+
+    public record OpenedGate(@Schema(description = "Its id") String gate) {}
+
+    public record GateScansAnswer(@Schema(description = "In the order of the request") List<GateScanAnswer> scans) {}
+
+    public record GateSnapshot(@Schema(description = "Canonical JSON, exactly as signed (docs/spec/documents.md)") String content, @Schema(description = "The Ed25519 public key, 64 hex digits") String key, @Schema(description = "128 hex digits") String signature) {}
+
+    public record GateErrand(@Schema(description = "As printed on the part or unit") String code, @Schema(description = "The part number's name") String product, int parts, @Schema(enumeration = {"MEASURE", "FETCH", "SAMPLE", "TAKE_OUT", "DECIDE"}) String errand) {}
+
     @Inject
     private OpeningGates gates;
 
@@ -58,126 +72,80 @@ public class GatesResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public JsonArray all() {
-        JsonArrayBuilder all = JsonFactory.array();
-        gates.all().forEach(view -> all.add(json(view)));
-        return all.build();
+    @Operation(operationId = "listGates", summary = "List receiving gates")
+    public List<GateAnswer> all() {
+        return gates.all().stream().map(GateAnswer::of).toList();
     }
 
-    private static JsonObjectBuilder json(OpeningGates.View view) {
-        JsonArrayBuilder products = JsonFactory.array();
-        view.products().forEach(products::add);
-        return JsonFactory.object()
-                .add("id", view.gate().id())
-                .add("name", view.gate().name())
-                .add("region", view.gate().region())
-                .add("site", view.gate().site())
-                .add("sampling", view.gate().sampling().plan().name())
-                .add("n", view.gate().sampling().n())
-                .add("decisions", view.gate().decisions())
-                .add("products", products);
-    }
-
-    /** {@code {"name","region","site"?,"products":[id…],"sampling"?:"EVERY"|"FIRST","n"?}}. */
     @POST
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CAPTURE)
-    public Response open(JsonObject request) {
-        GateRequest wish = new GateRequest(
-                Requests.text(request, "name"),
-                Requests.text(request, "region"),
-                Requests.optionalText(request, "site").orElse(""),
-                new HashSet<>(Requests.texts(request, "products")),
-                sampling(request));
-        OpeningGates.Opening opening = gates.open(wish);
-        if (opening instanceof OpeningGates.Opened opened) {
-            return Response.created(URI.create("/api/v1/gates/" + opened.gate()))
-                    .entity(JsonFactory.object().add("gate", opened.gate()).build())
-                    .build();
-        }
-        String code = ((OpeningGates.NotOpened) opening).code();
-        return Answers.refused("GATE", "The gate was not opened", List.of(Answers.Fault.of(wish.name(), code)));
-    }
-
-    private static Sampling sampling(JsonObject request) {
-        String plan = Requests.optionalText(request, "sampling").orElse("NONE");
-        try {
-            return plan.equals("NONE")
-                    ? Sampling.NOTHING
-                    : new Sampling(Sampling.Plan.valueOf(plan), Requests.whole(request, "n"));
-        } catch (IllegalArgumentException e) {
-            throw Requests.refuse(
-                    "SAMPLING",
-                    "\"sampling\" is NONE, EVERY or FIRST, and \"n\" a whole number from 1 to " + Sampling.N_MAX + ".");
-        }
+    @Operation(operationId = "openGate", summary = "Open a receiving gate")
+    @APIResponseSchema(value = OpenedGate.class, responseCode = "201")
+    public Response open(GateOpeningRequest request) {
+        GateRequest gate = request.gate();
+        return switch (gates.open(gate)) {
+            case OpeningGates.Opened opened -> Response.created(URI.create("/api/v1/gates/" + opened.gate())).entity(new OpenedGate(opened.gate())).build();
+            case OpeningGates.NotOpened not -> Answers.refused("GATE", "The gate was not opened", List.of(Answers.Fault.of(gate.name(), not.code())));
+        };
     }
 
     @POST
     @Path("{gate}/closings")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CAPTURE)
-    public Response close(@PathParam("gate") String gate) {
+    @Operation(operationId = "closeGate", summary = "Close a receiving gate")
+    @APIResponse(responseCode = "204", description = "Closed")
+    public void close(@PathParam("gate") String gate) {
         if (!gates.close(gate)) {
             throw Requests.notFound();
         }
-        return Response.noContent().build();
     }
 
-    /** One scan, or up to 100 as {@code "scans":[…]}; the answers have the same order. */
     @POST
     @Path("{gate}/scans")
     @NeedsScope(Scope.CAPTURE)
-    public JsonObject scan(@PathParam("gate") String gate, JsonObject request) {
-        List<ScanRequest> wishes = ScanJson.wishes(request);
-        List<ScanningParts.Answer> answers = scanning.scan(gate, wishes);
-        JsonArrayBuilder out = JsonFactory.array();
-        for (ScanningParts.Answer answer : answers) {
-            out.add(ScanJson.of(answer));
-        }
-        return JsonFactory.object().add("scans", out).build();
+    @ScanLists.Checked
+    @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
+    public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request) {
+        return new GateScansAnswer(scanning.scan(gate, request.all()).stream().map(GatesResource::answer).toList());
     }
 
-    /** The newest decisions, or older ones with {@code ?before=<place>}. */
+    private static GateScanAnswer answer(ScanningParts.Answer answer) {
+        return switch (answer) {
+            case ScanningParts.Decided decided -> GateScanAnswer.of(decided);
+            case ScanningParts.MeasurementsAsked asked -> GateScanAnswer.of(asked);
+            case ScanningParts.NoGate none -> throw Requests.notFound();
+        };
+    }
+
     @GET
     @Path("{gate}/scans")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public JsonArray scans(
+    @Operation(operationId = "listGateDecisions", summary = "List a gate's newest decisions")
+    public List<StoredGateDecision> scans(
             @PathParam("gate") String gate,
-            @QueryParam("before") @DefaultValue("9007199254740991") long before,
-            @QueryParam("rows") @DefaultValue("50") int rows) {
-        JsonArrayBuilder all = JsonFactory.array();
-        decided.newest(gate, before, Math.max(1, rows))
-                .orElseThrow(Requests::notFound)
-                .forEach(view -> all.add(ScanJson.of(view)));
-        return all.build();
+            @QueryParam("before") @DefaultValue("9007199254740991") @Parameter(description = "Only decisions with a smaller place") long before,
+            @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
+        return decided.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream().map(StoredGateDecision::of).toList();
     }
 
-    /** A snapshot with which the gate can work offline for a minute (docs/spec/formats.md). */
     @GET
     @Path("{gate}/snapshot")
-    public JsonObject snapshot(@PathParam("gate") String gate, @QueryParam("v") @DefaultValue("1") String version) {
+    @Operation(operationId = "getGateSnapshot", summary = "Get a snapshot for a minute offline")
+    public GateSnapshot snapshot(@PathParam("gate") String gate, @QueryParam("v") @DefaultValue("1") @Parameter(description = "2 for the compact form of the content") String version) {
         TakingSnapshots.Snapshot taken = snapshots
                 .take(gate, version.equals("2") ? TakingSnapshots.Form.COMPACT : TakingSnapshots.Form.LISTED)
                 .orElseThrow(Requests::notFound);
-        return JsonFactory.object()
-                .add("content", taken.content())
-                .add("key", taken.key())
-                .add("signature", taken.signature())
-                .build();
+        return new GateSnapshot(taken.content(), taken.key(), taken.signature());
     }
 
-    /** What the clerk must still fetch, measure or take out of the stock. */
     @GET
     @Path("{gate}/errands")
-    public JsonArray errands(@PathParam("gate") String gate) {
-        JsonArrayBuilder all = JsonFactory.array();
-        aside.errands(gate)
-                .orElseThrow(Requests::notFound)
-                .forEach(one -> all.add(JsonFactory.object()
-                        .add("code", one.label())
-                        .add("product", one.origin().part())
-                        .add("parts", one.parts())
-                        .add("errand", one.errand())));
-        return all.build();
+    @Operation(operationId = "listGateErrands", summary = "List what to fetch, measure or take out")
+    public List<GateErrand> errands(@PathParam("gate") String gate) {
+        return aside.errands(gate).orElseThrow(Requests::notFound).stream()
+                .map(one -> new GateErrand(one.label(), one.origin().part(), one.parts(), one.errand()))
+                .toList();
     }
 }

@@ -1,25 +1,27 @@
 package com.jitrace.app.web.rest.gate;
 
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import com.jitrace.app.web.rest.HasAlternatives;
+import java.util.Set;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Response;
 
 /** Parts that must not be used until the hold is lifted. */
 @Path("holds")
@@ -28,56 +30,55 @@ import jakarta.ws.rs.core.Response;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class HoldsResource {
+    public record HoldRequest(@Schema(description = "The id of a lot") Optional<String> lot, @Schema(description = "Without lot: a batch, with first and last") Optional<String> batch, @Schema(description = "The first item, counted from 0") Optional<Integer> first, Optional<Integer> last, @Schema(description = "1 to 300 characters") String reason) implements HasAlternatives {
+        @Override
+        public Set<String> unused(Set<String> sent) {
+            return sent.contains("lot") ? Set.of("batch", "first", "last") : Set.of();
+        }
+
+        PartHold.Target target() {
+            return lot.map(PartHold.Target::ofLot)
+                    .orElseGet(() -> PartHold.Target.ofItems(Requests.text(batch, "batch"), Requests.whole(first, "first"), Requests.whole(last, "last")));
+        }
+    }
+
+    public record PlacedHold(@Schema(description = "Its id") String hold) {}
+
+    public record HoldAnswer(String id, @Schema(enumeration = {PartHold.LOT, PartHold.ITEMS}) String scope, @Schema(description = "The lot's id, or the batch") String target, @Schema(description = "0 for a lot") int first, @Schema(description = "2147483647 for a lot") int last, String reason, @Schema(description = "The name of the person who placed it") String by, @Schema(description = "Milliseconds since 1970") long at) {
+        static HoldAnswer of(PartHold hold) {
+            PartHold.Target target = hold.target();
+            return new HoldAnswer(hold.id(), target.scope(), target.target(), target.first(), target.last(), hold.reason(), hold.placedByName(), hold.placedAt());
+        }
+    }
+
     @Inject
     private HoldingParts holding;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public JsonArray all() {
-        JsonArrayBuilder all = JsonFactory.array();
-        holding.inForce()
-                .forEach(hold -> all.add(JsonFactory.object()
-                        .add("id", hold.id())
-                        .add("scope", hold.target().scope())
-                        .add("target", hold.target().target())
-                        .add("first", hold.target().first())
-                        .add("last", hold.target().last())
-                        .add("reason", hold.reason())
-                        .add("by", hold.placedByName())
-                        .add("at", hold.placedAt())));
-        return all.build();
+    @Operation(operationId = "listHolds", summary = "List held parts")
+    public List<HoldAnswer> all() {
+        return holding.inForce().stream().map(HoldAnswer::of).toList();
     }
 
-    /** {@code {"lot":id,"reason"}} or {@code {"batch","first","last","reason"}}. */
     @POST
     @NeedsScope(Scope.CAPTURE)
-    public JsonObject hold(JsonObject request) {
-        PartHold.Target target = request.containsKey("lot")
-                ? PartHold.Target.ofLot(Requests.text(request, "lot"))
-                : PartHold.Target.ofItems(
-                        Requests.text(request, "batch"),
-                        Requests.whole(request, "first"),
-                        Requests.whole(request, "last"));
-        return JsonFactory.object()
-                .add(
-                        "hold",
-                        holding.hold(target, Requests.text(request, "reason"))
-                                .orElseThrow(() -> Requests.refuse(
-                                        "HOLD",
-                                        "A hold names a lot, or items of a batch, and has a reason of 1 to "
-                                                + HoldingParts.REASON_CHARACTERS_MAX + " characters.")))
-                .build();
+    @Operation(operationId = "placeHold", summary = "Hold a lot or items")
+    public PlacedHold hold(HoldRequest request) {
+        return holding.hold(request.target(), request.reason())
+                .map(PlacedHold::new)
+                .orElseThrow(() -> Requests.refuse("HOLD", "A hold names a lot, or items of a batch, and has a reason of 1 to " + HoldingParts.REASON_CHARACTERS_MAX + " characters."));
     }
 
-    /** Lifts a hold; only for an administrator who did not place it. */
     @POST
     @Path("{id}/lifts")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CAPTURE)
-    public Response lift(@PathParam("id") String id) {
+    @Operation(operationId = "liftHold", summary = "Lift a hold", description = "Only for an administrator who did not place it.")
+    @APIResponse(responseCode = "204", description = "Lifted")
+    public void lift(@PathParam("id") String id) {
         if (!holding.lift(id)) {
             throw Requests.notFound();
         }
-        return Response.noContent().build();
     }
 }

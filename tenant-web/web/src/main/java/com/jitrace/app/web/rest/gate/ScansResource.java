@@ -1,10 +1,13 @@
 package com.jitrace.app.web.rest.gate;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import jakarta.ws.rs.WebApplicationException;
 import com.jitrace.app.web.security.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.receiving.DecidedScans;
@@ -12,7 +15,6 @@ import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.supply.receiving.Quarantining;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -30,6 +32,10 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class ScansResource {
+    public record DecisionChangeRequest(@Schema(description = "The reason, 1 to 300 characters") String words) {}
+
+    public record OverrideAnswer(@Schema(description = "Another administrator decides it at /approvals/{id}") String approval) {}
+
     @Inject
     private DecidedScans decided;
 
@@ -41,46 +47,38 @@ public class ScansResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public JsonObject find(@PathParam("scan") String scan) {
-        return decided.find(scan)
-                .map(ScanJson::of)
-                .orElseThrow(Requests::notFound)
-                .build();
+    @Operation(operationId = "getGateDecision", summary = "Get one decision of a gate")
+    public StoredGateDecision find(@PathParam("scan") String scan) {
+        return decided.find(scan).map(StoredGateDecision::of).orElseThrow(Requests::notFound);
     }
 
-    /** Quarantines an accepted part later; {@code {"words"}} has the reason. */
     @POST
     @Path("quarantines")
     @NeedsScope(Scope.CAPTURE)
-    public JsonObject putAside(@PathParam("scan") String scan, JsonObject request) {
-        Quarantining.Aside outcome = aside.putAside(scan, Requests.text(request, "words"));
-        if (outcome instanceof Quarantining.Done done) {
-            return ScanJson.of(done.scan()).build();
-        }
-        throw refused(scan, ((Quarantining.NotDone) outcome).code());
+    @Operation(operationId = "quarantinePart", summary = "Put an accepted part aside")
+    public StoredGateDecision putAside(@PathParam("scan") String scan, DecisionChangeRequest request) {
+        return switch (aside.putAside(scan, request.words())) {
+            case Quarantining.Done done -> StoredGateDecision.of(done.scan());
+            case Quarantining.NotDone not -> throw refused(scan, not.code());
+        };
     }
 
-    /** Requests that a refused part is let in; {@code {"words"}} has the reason, and an administrator who did not scan it decides. */
     @POST
     @Path("overrides")
     @NeedsScope(Scope.CAPTURE)
-    public Response override(@PathParam("scan") String scan, JsonObject request) {
-        OverridingDecisions.Asking asking = overriding.ask(scan, Requests.text(request, "words"));
-        if (asking instanceof OverridingDecisions.Asked asked) {
-            return Response.accepted(JsonFactory.object()
-                            .add("approval", asked.approvalId())
-                            .build())
-                    .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
-                    .build();
-        }
-        throw refused(scan, ((OverridingDecisions.NotAsked) asking).code());
+    @Operation(operationId = "requestOverride", summary = "Ask to let a refused part in", description = "An administrator who did not scan it decides.")
+    @APIResponseSchema(value = OverrideAnswer.class, responseCode = "202")
+    public Response override(@PathParam("scan") String scan, DecisionChangeRequest request) {
+        return switch (overriding.ask(scan, request.words())) {
+            case OverridingDecisions.Asked asked -> Response.accepted(new OverrideAnswer(asked.approvalId())).location(URI.create("/api/v1/approvals/" + asked.approvalId())).build();
+            case OverridingDecisions.NotAsked not -> throw refused(scan, not.code());
+        };
     }
 
-    private static jakarta.ws.rs.WebApplicationException refused(String scan, String code) {
+    private static WebApplicationException refused(String scan, String code) {
         if (code.equals("receiving.no-scan")) {
             return Requests.notFound();
         }
-        return new jakarta.ws.rs.WebApplicationException(
-                Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(scan, code))));
+        return new WebApplicationException(Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(scan, code))));
     }
 }

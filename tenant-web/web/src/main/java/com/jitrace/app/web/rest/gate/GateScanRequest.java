@@ -1,0 +1,58 @@
+package com.jitrace.app.web.rest.gate;
+
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.web.rest.part.MeasurementRequest;
+import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.supply.specification.Measured;
+import java.util.LinkedHashMap;
+import jakarta.ws.rs.WebApplicationException;
+import com.jitrace.app.web.rest.Requests;
+import java.util.List;
+import java.util.Optional;
+import java.util.Map;
+public record GateScanRequest(
+        @Schema(description = "What was scanned, up to 500 characters; empty for a part without a code") String code,
+        @Schema(description = "The device's own id for the scan, 1 to 36 visible ASCII characters; a scan that is sent again with it gets the first answer") Optional<String> id,
+        @Schema(description = "When it was scanned, in milliseconds since 1970") Optional<Long> at,
+        Optional<List<MeasurementRequest>> measured,
+        @Schema(description = "The device let the part in while it had no network") Optional<Boolean> acceptedOffline,
+        @Schema(description = "The device put the part aside while it had no network") Optional<Boolean> asideOffline) {
+    private static final Pattern CLIENT_ID = Pattern.compile("[!-~]{1,36}");
+    private static final int SEEN_CHARACTERS_MAX = 500;
+    private static final long MILLIS_MAX = 9_007_199_254_740_991L;
+
+    ScanRequest scan() {
+        if (code.length() > SEEN_CHARACTERS_MAX) {
+            throw Requests.refuse("CODE", "What was scanned has up to " + SEEN_CHARACTERS_MAX + " characters.");
+        }
+        if (id.isPresent() && !CLIENT_ID.matcher(id.get()).matches()) {
+            throw Requests.refuse("ID", "\"id\" has 1 to 36 visible ASCII characters; a UUID is best.");
+        }
+        if (at.isPresent() && at.get() > MILLIS_MAX) {
+            throw Requests.wrongForm("at", "a whole number from 0 to " + MILLIS_MAX);
+        }
+        return new ScanRequest(id, code, at, measured.map(GateScanRequest::values), offline());
+    }
+
+    private ScanRequest.Offline offline() {
+        if (acceptedOffline.orElse(false)) {
+            return ScanRequest.Offline.LET_IN;
+        }
+        return asideOffline.orElse(false) ? ScanRequest.Offline.PUT_ASIDE : ScanRequest.Offline.NOTHING;
+    }
+
+    private static Measured values(List<MeasurementRequest> measurements) {
+        try {
+            Map<String, Measured.Value> byName = new LinkedHashMap<>();
+            measurements.forEach(one -> byName.put(one.name(), one.measured()));
+            return new Measured(byName);
+        } catch (IllegalArgumentException misformed) {
+            throw wrongMeasurements();
+        }
+    }
+
+    static WebApplicationException wrongMeasurements() {
+        return Requests.refuse("MEASURED", "\"measured\" is a list of {\"name\",\"value\",\"unit\"}: decimals as texts, UCUM units.");
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.web.rest.gate;
+
+import com.jitrace.app.web.rest.Requests;
+import jakarta.ws.rs.NameBinding;
+import java.lang.annotation.Retention;
+import jakarta.ws.rs.Priorities;
+import jakarta.json.JsonObject;
+import com.jitrace.app.supply.decision.ScanRequest;
+import jakarta.ws.rs.ext.ReaderInterceptor;
+import java.lang.annotation.RetentionPolicy;
+import jakarta.ws.rs.ext.Provider;
+import jakarta.json.JsonValue;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import jakarta.annotation.Priority;
+import java.io.IOException;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
+import jakarta.ws.rs.ext.ReaderInterceptorContext;
+import jakarta.json.JsonArray;
+/** Checks the two lists of a scan request before it is bound, because their faults have codes of their own: SCANS and MEASURED. */
+@Provider
+@ScanLists.Checked
+@Priority(Priorities.USER + 1) // inside RequestBodies, which asks for the body as a JSON object
+public class ScanLists implements ReaderInterceptor {
+    /** Marks the method that takes a {@link GateScansRequest}. */
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    public @interface Checked {}
+
+    @Override
+    public @Nullable Object aroundReadFrom(ReaderInterceptorContext context) throws IOException {
+        Object body = context.proceed();
+        if (body instanceof JsonObject request) {
+            scans(request).forEach(ScanLists::checkMeasurements);
+        }
+        return body;
+    }
+
+    private static List<JsonValue> scans(JsonObject request) {
+        if (!request.containsKey("scans") || request.isNull("scans")) {
+            return List.of(request);
+        }
+        if (request.get("scans") instanceof JsonArray scans && !scans.isEmpty() && scans.size() <= ScanRequest.SCANS_MAX) {
+            return scans;
+        }
+        throw Requests.refuse("SCANS", "\"scans\" is a list of 1 to " + ScanRequest.SCANS_MAX + " scans.");
+    }
+
+    private static void checkMeasurements(JsonValue scan) {
+        if (scan instanceof JsonObject fields && fields.containsKey("measured") && !fields.isNull("measured")) {
+            boolean objects = fields.get("measured") instanceof JsonArray values && values.stream().allMatch(JsonObject.class::isInstance);
+            if (!objects) {
+                throw GateScanRequest.wrongMeasurements();
+            }
+        }
+    }
+}
