@@ -1,9 +1,12 @@
 package com.jitrace.app.web.rest.quality;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import com.jitrace.app.web.rest.quality.RecallWords.RecallTranslation;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.catalogue.TranslationsJson;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.Effect;
@@ -16,8 +19,6 @@ import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -27,126 +28,96 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Recalls of the signed-in brand. A request names the goods as {@code "product"}, as {@code "batch"}, as {@code "batch","first","last"}, as {@code
- * "lot"} (its label) or as {@code "unit"} (SSCC or id). A recall or its lifting is requested here, and another administrator decides
- * (/api/v1/approvals).
- */
+/** Recalls of the signed-in brand. A recall or its lifting is requested here, and another administrator decides. */
 @Path("recalls")
 @Produces("application/json")
 @Consumes("application/json")
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class RecallsResource {
+    public record RecallGoods(Optional<String> lot, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> product) implements RecallGoodsFields {}
+
+    public record RecallRequest(Optional<String> lot, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> product, String reason, String remedy, Optional<List<RecallTranslation>> translations) implements RecallGoodsFields, RecallWords {}
+
+    public record ContentsRecallRequest(@Schema(description = "An item, a lot or a batch") String of, String reason, String remedy, Optional<List<RecallTranslation>> translations) implements RecallWords {}
+
+    @Schema(description = "The items that a recall covers, by their present state")
+    public record RecallEffect(long items, @Schema(description = "By ISO 3166-2 region, which is empty where none was recorded") Map<String, Long> sold, @Schema(description = "Unsold items by their holder's party") Map<String, Long> held, @Schema(description = "Shipped and not received") long onTheWay, long notReleased, @Schema(description = "Parts that are built into another item") long builtIn, @Schema(description = "Cancelled or destroyed") long cancelled) {
+        static RecallEffect of(Effect effect) {
+            return new RecallEffect(effect.items(), effect.sold(), effect.held(), effect.onTheWay(), effect.notReleased(), effect.builtIn(), effect.cancelled());
+        }
+    }
+
+    public record RecallAnswer(@Schema(description = "Another administrator decides it at /approvals/{id}") String approval, RecallEffect reach) {}
+
+    public record ContentsRecallAnswer(@Schema(description = "Another administrator decides each at /approvals/{id}") List<String> approvals, long items) {}
+
     @Inject
     private Recalling recalling;
 
     @Inject
     private RecallingContents contents;
 
-    /** The effect that a recall would have now; writes nothing. */
     @POST
     @Path("simulations")
-    public JsonObject simulate(JsonObject request) {
-        return recalling
-                .simulate(scope(request))
-                .map(effect -> json(effect).build())
-                .orElseThrow(Requests::notFound);
+    @Operation(operationId = "simulateRecall", summary = "See what a recall would reach", description = "Writes nothing.")
+    public RecallEffect simulate(RecallGoods request) {
+        return recalling.simulate(scope(request)).map(RecallEffect::of).orElseThrow(Requests::notFound);
     }
 
-    /** Requests a recall: the goods with {@code "reason"} and {@code "remedy"}, in words for consumers. */
     @POST
-    public Response recall(JsonObject request) {
-        RecallNotice notice = notice(request);
+    @Operation(operationId = "requestRecall", summary = "Ask for a recall")
+    @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
+    public Response recall(RecallRequest request) {
+        RecallNotice notice = request.notice(request.translations().orElse(List.of()));
         return answer(recalling.ask(scope(request), notice));
     }
 
-    /** Requests the recall of everything that contains {@code "of"} (an item, a lot or a batch), with {@code "reason"} and {@code "remedy"}. */
     @POST
     @Path("contents")
-    public Response contents(JsonObject request) {
-        RecallNotice notice = notice(request);
-        RecallingContents.Asking asking = contents.ask(Requests.text(request, "of"), notice);
-        if (asking instanceof RecallingContents.Asked asked) {
-            return Response.accepted(JsonFactory.object()
-                            .add("approvals", JsonFactory.array(asked.approvalIds()))
-                            .add("items", asked.items())
-                            .build())
-                    .build();
-        }
-        String code = ((RecallingContents.NotAsked) asking).code();
-        if (code.equals("recall.too-much")) {
-            return Answers.refused("TOO_MUCH", "Nothing was asked", List.of(Answers.Fault.of("", code)));
-        }
-        throw Requests.notFound();
+    @Operation(operationId = "requestContentsRecall", summary = "Ask to recall all that contains something")
+    @APIResponseSchema(value = ContentsRecallAnswer.class, responseCode = "202")
+    public Response contents(ContentsRecallRequest request) {
+        return switch (contents.ask(request.of(), request.notice(request.translations().orElse(List.of())))) {
+            case RecallingContents.Asked asked -> Response.accepted(new ContentsRecallAnswer(asked.approvalIds(), asked.items())).build();
+            case RecallingContents.NotAsked not when not.code().equals("recall.too-much") -> Answers.refused("TOO_MUCH", "Nothing was asked", List.of(Answers.Fault.of("", not.code())));
+            case RecallingContents.NotAsked not -> throw Requests.notFound();
+        };
     }
 
-    /** Requests the lifting of a recall for exactly these goods. */
     @POST
     @Path("lifts")
-    public Response lift(JsonObject request) {
+    @Operation(operationId = "requestRecallLift", summary = "Ask for the end of a recall", description = "Lifts it for exactly these goods.")
+    @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
+    public Response lift(RecallGoods request) {
         return answer(recalling.askToLift(scope(request)));
     }
 
     private static Response answer(Recalling.Asking asking) {
-        if (asking instanceof Recalling.Asked asked) {
-            return Response.accepted(JsonFactory.object()
-                            .add("approval", asked.approvalId())
-                            .add("reach", json(asked.effect()))
-                            .build())
+        return switch (asking) {
+            case Recalling.Asked asked -> Response.accepted(new RecallAnswer(asked.approvalId(), RecallEffect.of(asked.effect())))
                     .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
                     .build();
-        }
-        throw Requests.notFound();
+            case Recalling.NotAsked not -> throw Requests.notFound();
+        };
     }
 
-    private static JsonObjectBuilder json(Effect effect) {
-        return JsonFactory.object()
-                .add("items", effect.items())
-                .add("sold", counts(effect.sold()))
-                .add("held", counts(effect.held()))
-                .add("onTheWay", effect.onTheWay())
-                .add("notReleased", effect.notReleased())
-                .add("builtIn", effect.builtIn())
-                .add("cancelled", effect.cancelled());
-    }
-
-    private static JsonObjectBuilder counts(Map<String, Long> counts) {
-        JsonObjectBuilder json = JsonFactory.object();
-        counts.forEach(json::add);
-        return json;
-    }
-
-    private Scope scope(JsonObject request) {
-        for (String named : List.of("lot", "unit")) {
-            if (request.containsKey(named)) {
-                return recalling.named(Requests.text(request, named)).orElseThrow(Requests::notFound);
-            }
+    private Scope scope(RecallGoodsFields goods) {
+        Optional<String> named = goods.lot().or(goods::unit);
+        if (named.isPresent()) {
+            return recalling.named(named.get()).orElseThrow(Requests::notFound);
         }
         try {
-            if (!request.containsKey("batch")) {
-                return new Scope.OfProduct(Requests.text(request, "product"));
+            if (goods.batch().isEmpty()) {
+                return new Scope.OfProduct(Requests.text(goods.product(), "product"));
             }
-            String batch = Requests.text(request, "batch");
-            return request.containsKey("first")
-                    ? new Scope.OfItems(List.of(new BatchItems(
-                            batch, Ranges.of(Requests.whole(request, "first"), Requests.whole(request, "last")))))
+            String batch = goods.batch().get();
+            return goods.first().isPresent()
+                    ? new Scope.OfItems(List.of(new BatchItems(batch, Ranges.of(goods.first().get(), Requests.whole(goods.last(), "last")))))
                     : new Scope.OfBatch(batch);
         } catch (Malformed e) {
             // a text that is neither an id nor a batch reference cannot name goods
             throw Requests.notFound();
         }
-    }
-
-    private static RecallNotice notice(JsonObject request) {
-        try {
-            return words(request, TranslationsJson.read(request, one -> words(one, Map.of())));
-        } catch (IllegalArgumentException e) {
-            throw Requests.refuse("NOTICE", "Reason and remedy have 1 to 300 characters each.");
-        }
-    }
-
-    private static RecallNotice words(JsonObject said, Map<String, RecallNotice> translations) {
-        return new RecallNotice(Requests.text(said, "reason"), Requests.text(said, "remedy"), translations);
     }
 }
