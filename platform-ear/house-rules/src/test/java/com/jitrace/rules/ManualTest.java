@@ -7,13 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -45,21 +42,6 @@ class ManualTest {
     private static final Set<String> INTERNAL =
             Set.of("JITRACE_ROOT", "JITRACE_CHAIN_SEEN", "JITRACE_DB_POOL_URL", "JITRACE_DEMO_DEFAULT");
 
-    private static final Map<String, String> ROLES = Map.of(
-            "O",
-            "OPERATOR",
-            "A",
-            "BRAND_ADMIN",
-            "U",
-            "BRAND_USER",
-            "D",
-            "DISTRIBUTOR",
-            "S",
-            "SUPPLIER",
-            "C",
-            "CLERK",
-            "X",
-            "AUDITOR");
 
     @Test
     void everyLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
@@ -125,61 +107,6 @@ class ManualTest {
         Set<String> described = new TreeSet<>(found(SETTING, read(ROOT.resolve("docs/operating/install.md")), 0));
         described.addAll(found(SETTING, read(ROOT.resolve("docs/operating/chain-cli.md")), 0));
         assertThat(described).isEqualTo(read);
-    }
-
-    @Test
-    void everyResourceStandsInTheManualWithTheRolesOfTheMatrix() throws IOException {
-        Map<String, Set<String>> built = new TreeMap<>();
-        Files.readAllLines(ROOT.resolve("tenant-web/web/src/test/resources/isolation-matrix.csv")).stream()
-                .map(line -> line.split(",", -1))
-                .filter(cells -> cells[0].startsWith("/api/v1/"))
-                .forEach(cells -> built.put(
-                        cells[1] + " " + cells[0].substring("/api/v1".length()), Set.of(cells[2].split(" "))));
-        Map<String, Set<String>> described = new TreeMap<>();
-        read(ROOT.resolve("docs/rest-api.md"))
-                .lines()
-                .map(line -> line.split("\\s*\\|\\s*"))
-                .filter(cells -> cells.length > 2 && cells[1].matches("`(GET|POST|PUT|DELETE) /.*`"))
-                .forEach(cells -> described.put(cells[1].replace("`", ""), roles(cells[2])));
-        assertThat(described).isEqualTo(built);
-    }
-
-    @Test
-    void everyFieldThatAResourceReadsStandsAtItsAddress() throws IOException {
-        Pattern base = Pattern.compile("@Path\\(\"([^\"]*)\"\\)\\s(?:@.*\\s)*public class");
-        Pattern field =
-                Pattern.compile("(?:Requests\\.\\w+|\\w+\\.getBoolean)\\(\\w+, \"(\\w+)\"|getBoolean\\(\"(\\w+)\"");
-        String bodies = read(ROOT.resolve("docs/rest-api.md")).split("\n## Bodies\n", 2)[1];
-        List<String> missing = new ArrayList<>();
-        int fields = 0;
-        for (Path file : files()) {
-            if (file.toString().matches(".*/web/rest/\\w+Resource\\.java")) {
-                String source = read(file);
-                String address = "`/" + found(base, source, 1).iterator().next();
-                String rows =
-                        bodies.lines().filter(row -> row.contains(address)).collect(Collectors.joining("\n"));
-                for (MatchResult read : field.matcher(source).results().toList()) {
-                    String name = read.group(1) == null ? read.group(2) : read.group(1);
-                    fields++;
-                    if (!rows.matches("(?s).*`" + name + "\\??`.*")) {
-                        missing.add(address + ": " + name);
-                    }
-                }
-            }
-        }
-        assertThat(missing).isEmpty();
-        assertThat(fields).isGreaterThan(50);
-    }
-
-    private static Set<String> roles(String cell) {
-        return switch (cell) {
-            case "public" -> Set.of("ANYONE");
-            case "all" -> Set.of("SIGNED_IN");
-            default ->
-                Arrays.stream(cell.split(" "))
-                        .map(letter -> ROLES.getOrDefault(letter, letter))
-                        .collect(Collectors.toSet());
-        };
     }
 
     @Test

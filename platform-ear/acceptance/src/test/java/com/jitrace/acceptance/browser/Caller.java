@@ -54,6 +54,10 @@ final class Caller implements Site {
         return JsonParser.parseString(answer.body());
     }
 
+    HttpResponse<String> call(String verb, String path, String contentType, String body) {
+        return send(request(path).header("Content-Type", contentType).method(verb, BodyPublishers.ofString(body)));
+    }
+
     /** Fills the main form of a page of the console, and presses its button. */
     HttpResponse<String> submit(String page, Map<String, String> typed) {
         String form = get(page).body();

@@ -42,11 +42,15 @@ class ReleasedDataIT {
             End licence = answers.theLogBeginsWithTheCheckpoint();
             answers.itemsHaveTheirStates(licence);
             ReleasedAccounts accounts = new ReleasedAccounts(anybody, release);
-            answers.listsAreTheSame(accounts.signInWithPasswordsAndKeys(licence), licence);
+            Map<String, Caller> byRole = accounts.signInWithPasswordsAndKeys(licence);
+            answers.listsAreTheSame(byRole, licence);
             accounts.aRecoveryCodeWorksOnce();
             Optional<JsonObject> owners = release.owners();
             if (owners.isPresent()) {
                 ownersKeepWhatTheyHold(release, owners.get(), anybody, licence);
+            }
+            if (licence.isFarAhead()) {
+                new RecordedCalls(anybody, byRole).getTheirAnswersAgain(Release.text(release.contents(), "release"));
             }
         }
     }

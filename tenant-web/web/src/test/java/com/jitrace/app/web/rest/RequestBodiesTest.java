@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import jakarta.json.bind.annotation.JsonbProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Set;
@@ -27,6 +28,7 @@ class RequestBodiesTest {
             Optional<List<@Valid Line>> lines,
             Optional<Line> one,
             Optional<Long> id,
+            @JsonbProperty("for") Optional<String> subject,
             Optional<Boolean> urgent,
             Optional<Colour> colour,
             Optional<Map<String, String>> words,
@@ -43,11 +45,12 @@ class RequestBodiesTest {
     @Test
     void everyKindOfFieldIsBoundAndWrittenBack() {
         String json = """
-                {"any":[1,"x"],"colour":"RED","id":9007199254740993,"lines":[{"count":2,"name":"葡萄","weight":1.5},{"count":0,"name":""}],
+                {"any":[1,"x"],"colour":"RED","for":"b","id":9007199254740993,"lines":[{"count":2,"name":"葡萄","weight":1.5},{"count":0,"name":""}],
                 "title":"a","urgent":true,"words":{"a":"b"}}""".replace("\n", "");
         Order order = bind(json);
 
         assertThat(order.lines()).contains(List.of(new Line("葡萄", 2, Optional.of(1.5)), new Line("", 0, Optional.empty())));
+        assertThat(order.subject()).contains("b");
         assertThat(order.id()).contains(9007199254740993L);
         assertThat(JsonBinding.JSONB.toJson(order)).isEqualTo(json);
     }

@@ -110,6 +110,7 @@ public final class ApiClient {
     private static Reply send(HttpRequest.Builder request) {
         try {
             Reply reply = new Reply(HTTP.send(request.build(), BodyHandlers.ofByteArray()));
+            DescribedAnswers.check(reply);
             TestApplication.running().deliverEvents();
             return reply;
         } catch (IOException e) {

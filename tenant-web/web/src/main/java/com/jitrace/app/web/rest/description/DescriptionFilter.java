@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.description;
 
+import java.util.Set;
 import com.jitrace.app.web.security.RestOperation;
 import jakarta.ws.rs.Consumes;
 import java.util.Map;
@@ -27,12 +28,26 @@ import jakarta.ws.rs.Path;
 public final class DescriptionFilter implements OASFilter {
     private static final String KEY = "apiKey";
     private static final String IDEMPOTENCY = "IdempotencyKey";
+    /** Resources take these parameters as texts, so that a wrong one is answered with its name. */
+    private static final Set<String> WHOLE_NUMBERS = Set.of("limit", "offset", "page", "days", "after");
     /** The title of each package, in the order of the description. */
     private static final List<Map.Entry<String, String>> AREAS = List.of(
             Map.entry("catalogue", "Products"), Map.entry("code", "Codes"), Map.entry("movement", "Movements"), Map.entry("partner", "Partners"),
             Map.entry("insight", "Numbers and search"), Map.entry("part", "Parts"), Map.entry("gate", "Receiving gate"), Map.entry("assembly", "Assembly and tracing"),
             Map.entry("quality", "Quality and recalls"), Map.entry("consumer", "Consumers and owners"), Map.entry("work", "Work"), Map.entry("people", "People"),
             Map.entry("operator", "Operators"));
+
+    @Override
+    public Parameter filterParameter(Parameter parameter) {
+        if (parameter.getName() != null && WHOLE_NUMBERS.contains(parameter.getName())) {
+            Object standard = parameter.getSchema().getDefaultValue();
+            parameter.setSchema(OASFactory.createSchema()
+                    .addType(SchemaType.INTEGER)
+                    .format("int64")
+                    .defaultValue(standard == null ? null : Long.valueOf(standard.toString())));
+        }
+        return parameter;
+    }
 
     @Override
     public void filterOpenAPI(OpenAPI api) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.description;
 
+import com.jitrace.app.web.rest.JsonBinding;
 import java.util.TreeMap;
 import jakarta.json.JsonArray;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
-import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbNillable;
 
 /** Makes the records' schemas say what binding does: a component is required unless it is an {@link Optional}, and nothing else is a field. */
@@ -50,12 +50,12 @@ final class RecordSchemas {
         Map<String, Schema> properties = new LinkedHashMap<>();
         List<String> required = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
-            JsonbProperty renamed = component.getAccessor().getAnnotation(JsonbProperty.class);
-            String name = renamed == null ? component.getName() : renamed.value();
+            String name = JsonBinding.fieldName(component);
             boolean optional = component.getType() == Optional.class;
             boolean nillable = component.getAccessor().isAnnotationPresent(JsonbNillable.class);
             Schema property = Objects.requireNonNull(schema.getProperties().get(name), type + " " + name);
             retype(property, optional ? argument(component.getGenericType(), 0) : component.getGenericType());
+            namedEnum(component).ifPresent(values -> retype(property.getItems() == null ? property : property.getItems(), values));
             if (nillable) {
                 property.addType(SchemaType.NULL);
             }
@@ -102,6 +102,13 @@ final class RecordSchemas {
         } else if (scannedAsBean) {
             property.setType(null);
         }
+    }
+
+    /** A text that the resource reads as an enum by itself names that enum in its annotation. */
+    private static Optional<Class<?>> namedEnum(RecordComponent component) {
+        return Optional.ofNullable(component.getAccessor().getAnnotation(ANNOTATION))
+                .<Class<?>>map(annotation -> annotation.implementation())
+                .filter(Class::isEnum);
     }
 
     /** That of an interface like {@code PlaceFields}, which several records implement. */

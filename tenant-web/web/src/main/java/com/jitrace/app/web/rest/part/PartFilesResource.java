@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -38,6 +39,7 @@ public class PartFilesResource {
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "uploadPartFile", summary = "Upload a drawing or certificate", description = "The body is a PDF document of up to 10 MB. The answer has the SHA-256 by which a specification or a record refers to it.")
+    @APIResponseSchema(value = MediaResource.StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
         return MediaResource.answer(files.take(upload));
     }

@@ -1,14 +1,11 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobHistory;
 import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.NeedsScope;
@@ -16,7 +13,6 @@ import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -113,37 +109,5 @@ public class JobsResource {
     @APIResponse(responseCode = "200", description = "The file, with its own media type", content = @Content(mediaType = "*/*"))
     public Response result(@PathParam("id") String id) {
         return jobs.result(id).map(Downloads::stream).orElseThrow(Requests::notFound);
-    }
-
-    public static JsonObjectBuilder json(Job job) {
-        JsonObjectBuilder json = JsonFactory.object()
-                .add("id", job.id())
-                .add("kind", job.kind())
-                .add("subject", job.subject())
-                .add("state", job.state().name())
-                .add("cancelAsked", job.isCancelAsked())
-                .add("done", job.done())
-                .add("total", job.total())
-                .add("reason", job.reason())
-                .add(
-                        "detail",
-                        job.reason().isEmpty() ? "" : Texts.in(Language.ENGLISH).say(job.reason(), job.argument()))
-                .add("outcome", job.outcome())
-                .add("startedBy", job.createdByName())
-                .add("createdAt", job.createdAt())
-                .add("startedAt", job.startedAt())
-                .add("endedAt", job.endedAt());
-        job.result().ifPresent(result -> json.add("result", json(job, result)));
-        return json;
-    }
-
-    private static JsonObjectBuilder json(Job job, Job.Result result) {
-        JsonObjectBuilder json = JsonFactory.object()
-                .add("name", result.name())
-                .add("rows", result.rows())
-                .add("bytes", result.bytes())
-                .add("sha256", result.sha256())
-                .add("until", result.until());
-        return result.secret() ? json : json.add("href", "/api/v1/jobs/" + job.id() + "/result");
     }
 }

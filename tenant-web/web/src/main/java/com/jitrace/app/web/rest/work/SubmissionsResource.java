@@ -56,7 +56,7 @@ public class SubmissionsResource {
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = SubmissionAnswer[].class)))
     public Response newest(
-            @QueryParam("state") @Parameter(description = "Only those in this state", schema = @Schema(implementation = SubmissionState.class)) @Nullable String state,
+            @QueryParam("state") @Parameter(description = "Only those in this state", schema = @Schema(enumeration = {"WAITING", "FINAL", "REFUSED"})) @Nullable String state,
             @QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before,
             @QueryParam("limit") @Parameter(description = "Fewer rows than " + ROWS_MAX) @Nullable String limit) {
         int rowsMax = Slice.rows(limit, ROWS_MAX);
@@ -80,7 +80,7 @@ public class SubmissionsResource {
     @GET
     @Path("{id}")
     @Operation(operationId = "getSubmission", summary = "Get the state of a submission", description = "WAITING, FINAL with its height, or REFUSED with the chain's reason and what to do.")
-    public SubmissionAnswer one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
+    public SubmissionAnswer one(@PathParam("id") @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64")) String id, @BeanParam AnswerLanguage language) {
         if (!id.matches("[0-9]{1,18}")) {
             throw Requests.notFound();
         }
