@@ -39,6 +39,11 @@ final class Probes {
             Map.entry(
                     "/api/v1/receipts/reports/decisions",
                     "a report stands in the databases of its sender and its receiver alone: see DeliveriesIT"),
+            Map.entry("/api/v1/part-orders/{id}/cancellations", "orders of parts: see PurchasingIT"),
+            Map.entry("/api/v1/part-orders/{id}/promises", "orders of parts: see PurchasingIT"),
+            Map.entry("/api/v1/part-returns/{id}/receipts", "returns of parts: see PurchasingIT"),
+            Map.entry("/api/v1/claims/{id}/readings", "claims: see PurchasingIT"),
+            Map.entry("/api/v1/claims/{id}/answers", "claims: see PurchasingIT"),
             Map.entry("/api/v1/holds", "names goods without looking at them"),
             Map.entry("/api/v1/readmodel/rebuild", "names nothing"));
 
@@ -128,6 +133,17 @@ final class Probes {
             post("/api/v1/quality-notices/{id}/holds", "{}", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/recalls", "{\"reason\":\"r\",\"remedy\":\"m\"}", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/closings", "{\"words\":\"w\"}", Kind.NOTICE),
+            get("/api/v1/quality-notices/{id}/claims", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/claims", "{}", Kind.NOTICE),
+            post(
+                    "/api/v1/part-orders",
+                    "{\"party\":\"" + "0".repeat(32)
+                            + "\",\"product\":\"ID\",\"number\":\"1\",\"pieces\":1,\"due\":\"2030-01-31\"}",
+                    Kind.PRODUCT),
+            post("/api/v1/part-returns", "{\"goods\":\"ID/0\",\"words\":\"w\"}", Kind.BATCH),
+            post("/api/v1/part-returns", "{\"goods\":\"ID\",\"words\":\"w\"}", Kind.UNIT),
+            post("/api/v1/quarantined-goods/openings", "{\"unit\":\"ID\"}", Kind.UNIT),
+            post("/api/v1/final-checks", "{\"codes\":[\"ID\"]}", Kind.CODE),
             get("/api/v1/units/{id}", Kind.UNIT),
             post("/api/v1/unpackings", "{\"unit\":\"ID\"}", Kind.UNIT),
             post("/api/v1/receipts", "{\"unit\":\"ID\"}", Kind.UNIT),

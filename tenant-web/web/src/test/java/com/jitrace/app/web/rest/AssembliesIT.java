@@ -42,6 +42,10 @@ class AssembliesIT {
         Body circle = Body.of("lines", List.of(line(cars.product(), 1, "PIECE")));
         assertThat(MAKER.post("assemblies/bills/" + wheels.product(), circle).faults())
                 .containsExactly("assembly.bill-circle");
+        Body tooMany = Body.of("lines", List.of(line(screw, 1_000_001, "LOT")));
+        assertThat(MAKER.post("assemblies/bills/" + cars.product(), tooMany).problem(400)).isEqualTo("FIELD_FORM");
+        Body heap = onlyWheels(0, 0, 4).and("counted", List.of(Body.of("lot", screwLot).and("quantity", 1_000_001)));
+        assertThat(MAKER.post("assemblies", heap).problem(400)).isEqualTo("FIELD_FORM");
         assertThat(refusals(whole(0, 0, 3))).containsExactly("assembly.missing");
         assertThat(refusals(whole(0, 0, 5))).containsExactly("assembly.surplus");
         assertThat(refusals(whole(0, 36, 4))).contains("assembly.not-commissioned");
@@ -106,6 +110,21 @@ class AssembliesIT {
         for (String untold : List.of(wheels.code(0), wheels.ref(), wheelLot, wheels.ref() + "/0")) {
             workshop.distributor.get("trace/forward?of=" + untold).expect(404);
         }
+    }
+
+    @Test
+    void anItemMadeAtTheBenchLeavesOnlyAfterItsFinalCheck() {
+        saveBill();
+        String car = BRAND.issued(cars.product(), 1).code(0);
+        Body made = Body.codes(car);
+        Body shipment = made.and("to", BRAND.partner().party);
+        assertThat(BRAND.clerk.post("final-checks", made).faults()).containsExactly("assembly.check-not-built");
+        MAKER.record("assemblies", whole(0, 0, 4).and("item", car));
+        MAKER.post("shipments", shipment).expect(422);
+
+        BRAND.clerk.post("final-checks", made.and("words", "runs")).expect(204);
+
+        MAKER.record("shipments", shipment);
     }
 
     @Test

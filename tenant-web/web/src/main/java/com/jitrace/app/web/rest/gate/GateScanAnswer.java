@@ -25,7 +25,7 @@ public record GateScanAnswer(
         @Schema(description = "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT") Optional<Boolean> goodSample,
         @Schema(description = "The reason that a person gave") Optional<String> words,
         @Schema(description = "The id of the decision that this one replaces, or empty") Optional<String> overrules,
-        @Schema(description = "The hash of the decision's record") Optional<String> document,
+        @Schema(description = "The SHA-256 of the decision's document, as on the chain") Optional<String> document,
         @Schema(description = "0 if nothing was sent to the chain") Optional<Long> submission,
         @Schema(description = "Milliseconds since 1970") Optional<Long> scannedAt,
         @Schema(description = "Milliseconds since 1970") Optional<Long> decidedAt,

@@ -21,7 +21,7 @@ public record StoredGateDecision(
         @Schema(description = "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT") boolean goodSample,
         @Schema(description = "The reason that a person gave") String words,
         @Schema(description = "The id of the decision that this one replaces, or empty") String overrules,
-        @Schema(description = "The hash of the decision's record") String document,
+        @Schema(description = "The SHA-256 of the decision's document, as on the chain") String document,
         @Schema(description = "0 if nothing was sent to the chain") long submission,
         @Schema(description = "Milliseconds since 1970") long scannedAt,
         @Schema(description = "Milliseconds since 1970") long decidedAt,

@@ -9,7 +9,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import java.util.Optional;
 public record PartSpecification(@Schema(description = "By which a record names this version") String hash, List<PartCharacteristic> characteristics, List<PartAttachment> attachments) {
 
-    @Schema(description = "Has either nominal and unit, with its limits, or words. Decimals are texts, so that they stay exact.")
+    @Schema(description = "Has either nominal and unit, with the allowed differences lower and upper, or words. Decimals are texts, so that they stay exact.")
     public record PartCharacteristic(String name, boolean required, boolean confidential, Optional<String> nominal, @Schema(description = "UCUM") Optional<String> unit, Optional<String> lower, Optional<String> upper, Optional<String> words) {
         static PartCharacteristic of(Characteristic one) {
             return switch (one.target()) {

@@ -19,8 +19,8 @@ public record SpecificationRequest(
             @Schema(description = "Up to 80 characters, unique in the specification") String name,
             @Schema(description = "UCUM, like mm") Optional<String> unit,
             @Schema(description = "A decimal like 10.05") Optional<String> nominal,
-            @Schema(description = "With nominal: the smallest value that fits") Optional<String> lower,
-            @Schema(description = "With nominal: the largest value that fits") Optional<String> upper,
+            @Schema(description = "With nominal: the smallest allowed difference from it, like -0.05") Optional<String> lower,
+            @Schema(description = "With nominal: the largest allowed difference from it") Optional<String> upper,
             @Schema(description = "Without nominal: the expected text") Optional<String> words,
             @Schema(description = "Whether a record without it deviates; true if left out") Optional<Boolean> required,
             @Schema(description = "Whether its value is sealed for third parties; false if left out") Optional<Boolean> confidential) {
