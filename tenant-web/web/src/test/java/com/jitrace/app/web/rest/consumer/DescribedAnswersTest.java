@@ -1,0 +1,75 @@
+package com.jitrace.app.web.rest.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.ownership.OwnableItemJson;
+import com.jitrace.app.consumer.verification.Samples;
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.Media;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.text.Language;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The records that describe the domain's JSON have its fields, no more and no fewer. */
+class DescribedAnswersTest {
+    private static final long NOW = 1_798_361_000_000L;
+    private static final String SHA256 = "ab".repeat(32);
+    private static final IssuedItem ITEM = new IssuedItem(
+            Code.withCheck("ZZZZZ00000000000000"), new OrganisationId("0".repeat(32)), "1".repeat(32), new Gtin("09506000134352"), 0, 1);
+
+    @Test
+    void theVerdictIsDescribed() {
+        AnswerDescription description = new AnswerDescription(VerdictAnswer.class);
+        description.check(VerdictJson.of(withEverything(), Optional.empty(), Language.ENGLISH));
+        Samples.Subject nothing = new Samples.Subject("", "", Optional.empty(), Optional.empty(), List.of());
+        description.check(VerdictJson.of(Samples.of(State.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
+        // a proof needs a chain, which OwnersRestIT has
+        assertThat(description.neverSeen()).containsExactly("VerdictAnswer.proof");
+    }
+
+    @Test
+    void theItemForOwnersIsDescribed() {
+        OwnableItem item = new OwnableItem(withEverything(), ITEM, "chain", "party");
+        AnswerDescription description = new AnswerDescription(OwnableItemAnswer.class)
+                .check(OwnableItemJson.withCode(item, Language.ENGLISH, true, false))
+                .check(OwnableItemJson.ofCertificate(item, Language.ENGLISH, true));
+        assertThat(description.neverSeen()).isSubsetOf("OwnableItemAnswer.notes[]");
+    }
+
+    private static Verdict withEverything() {
+        ProductData product = new ProductData(
+                "Bag", "Of canvas", Map.of("bags.colour", "red"), List.of(SHA256), List.of("A red seam"), List.of(), List.of(),
+                List.of(new Media(SHA256, "application/pdf", 9, "Manual", "en")), Map.of());
+        ShownPart part = new ShownPart("Buckle", 2, new ShownPart.BuiltIn(NOW, NOW), ShownPart.Maker.BRAND, ShownPart.Condition.IN_ORDER);
+        return new Verdict(
+                State.RECALLED, ITEM.code().value(), Optional.of(ITEM), "Works", "works.example", Optional.of(product),
+                List.of(new Verdict.Reason(Verdict.Question.STATUS, Verdict.Answer.DIFFERS, "status.recalled", "")),
+                List.of(step(1, "release"), step(2, "claim"), step(3, "recover-notice")),
+                List.of(part),
+                Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
+                Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
+                "",
+                new Verdict.Standing("sold", "", 3, 1, "2026-12"),
+                new Verdict.Record(7, NOW, NOW, List.of("recall")));
+    }
+
+    private static Verdict.Step step(long leaf, String act) {
+        ItemEvent event = new ItemEvent(new ItemEvent.Id(leaf, 0), ITEM.ref(), 0, 0, act, "party", "")
+                .of("batch:" + leaf, "", "")
+                .naming("key")
+                .at(new ItemEvent.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);
+        return new Verdict.Step(event, "Hamburg", true);
+    }
+}
