@@ -59,8 +59,8 @@
     <class>com.jitrace.app.organisation.partner.VisiblePartner</class>
     <class>com.jitrace.app.governance.SentProposal</class>
     <class>com.jitrace.app.organisation.account.SecurityEvent</class>
-    <class>com.jitrace.app.sync.outbox.Opening</class>
-    <class>com.jitrace.app.sync.outbox.Document</class>
+    <class>com.jitrace.app.sync.document.Opening</class>
+    <class>com.jitrace.app.sync.document.Document</class>
     <class>com.jitrace.app.sync.outbox.OutboxLease</class>
     <class>com.jitrace.app.sync.outbox.OutboxRow</class>
     <class>com.jitrace.app.sync.readmodel.Cursor</class>

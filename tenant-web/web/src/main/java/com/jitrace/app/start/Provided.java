@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.goods.catalogue.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
-import com.jitrace.app.organisation.account.BackgroundExecutor;
+import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.domainvalidation.FileTokens;
 import com.jitrace.app.organisation.domainvalidation.NetworkTokens;

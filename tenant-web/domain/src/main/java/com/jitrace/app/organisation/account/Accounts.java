@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.account;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.credential.WrongTries;

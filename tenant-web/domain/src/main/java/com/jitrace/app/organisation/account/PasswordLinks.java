@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.credential.PasswordRule;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.credential.Secrets;

@@ -3,6 +3,7 @@ package com.jitrace.app.sync.outbox;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.chain.entry.Event;
 import com.jitrace.chain.entry.Place;
 import java.util.List;
@@ -45,8 +46,7 @@ final class OpeningDelivery {
         databases.of(parcel.tenant(), session -> {
             for (Opening opening : parcel.openings()) {
                 if (session.find(Opening.class, opening.commitment()) == null) {
-                    session.persist(
-                            new Opening(opening.commitment(), opening.salt(), opening.content(), opening.createdAt()));
+                    session.persist(opening.copy());
                 }
             }
             return true;

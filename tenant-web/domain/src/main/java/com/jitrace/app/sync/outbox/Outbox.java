@@ -5,6 +5,8 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
+import com.jitrace.app.sync.document.Document;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.organisation.account.BackgroundExecutor;
+import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationQueue;

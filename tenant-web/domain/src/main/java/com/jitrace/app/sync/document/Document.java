@@ -1,4 +1,4 @@
-package com.jitrace.app.sync.outbox;
+package com.jitrace.app.sync.document;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;

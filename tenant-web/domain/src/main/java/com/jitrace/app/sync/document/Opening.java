@@ -1,4 +1,4 @@
-package com.jitrace.app.sync.outbox;
+package com.jitrace.app.sync.document;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -38,7 +38,8 @@ public class Opening {
         return content;
     }
 
-    long createdAt() {
-        return createdAt;
+    /** An equal row for another organisation's database. */
+    public Opening copy() {
+        return new Opening(commitment, salt, content, createdAt);
     }
 }

@@ -1,4 +1,4 @@
-package com.jitrace.app.organisation.account;
+package com.jitrace.app.organisation.background;
 
 import java.util.concurrent.Executor;
 
