@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Governed;
 import com.jitrace.chain.entry.Licence;
@@ -48,16 +48,21 @@ public class Admission {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Keyring keyring;
-    private final Outbox outbox;
     private final Proposals proposals;
+    private final Commitments commitments;
 
     @Inject
-    Admission(UnitOfWork unitOfWork, Organisations organisations, Keyring keyring, Outbox outbox, Proposals proposals) {
+    Admission(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Keyring keyring,
+            Proposals proposals,
+            Commitments commitments) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.keyring = keyring;
-        this.outbox = outbox;
         this.proposals = proposals;
+        this.commitments = commitments;
     }
 
     /**
@@ -140,7 +145,7 @@ public class Admission {
         SignedIn operator = unitOfWork.user();
         String nameCommit = unitOfWork.inDatabaseOf(
                 operator.organisation(),
-                session -> outbox.commit(session, CanonicalJson.EMPTY.with("name", organisation.name())));
+                session -> commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", organisation.name())));
         unitOfWork.inControlDatabase(session -> {
             ProposalExecution.request(session, brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerRequest.State.PROPOSED));

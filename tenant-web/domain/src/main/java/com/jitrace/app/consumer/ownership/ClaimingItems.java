@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Claim;
@@ -25,13 +25,13 @@ import org.hibernate.Session;
 public class ClaimingItems {
     private final OwnerRelay relay;
     private final CodeLookup codes;
-    private final Outbox outbox;
+    private final Commitments commitments;
 
     @Inject
-    ClaimingItems(OwnerRelay relay, CodeLookup codes, Outbox outbox) {
+    ClaimingItems(OwnerRelay relay, CodeLookup codes, Commitments commitments) {
         this.relay = relay;
         this.codes = codes;
-        this.outbox = outbox;
+        this.commitments = commitments;
     }
 
     /** Why no claim of this item can succeed. A recall is no reason: the owner is the one whom it must reach. */
@@ -91,7 +91,7 @@ public class ClaimingItems {
 
     /** A claim has no place. An observation in the same batch has one, and each released validator accepts it. */
     private Observe observed(Session session, OwnableItem item, Purchase purchase) {
-        String opening = outbox.commit(
+        String opening = commitments.createCommitment(
                 session,
                 CanonicalJson.EMPTY
                         .with("city", purchase.city())

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.Owner;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -9,12 +9,12 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 public class ErasingOwnerWords {
     private final OwnerRelay relay;
-    private final Outbox outbox;
+    private final Commitments commitments;
 
     @Inject
-    ErasingOwnerWords(OwnerRelay relay, Outbox outbox) {
+    ErasingOwnerWords(OwnerRelay relay, Commitments commitments) {
         this.relay = relay;
-        this.outbox = outbox;
+        this.commitments = commitments;
     }
 
     public OwnerAnswer<Owner> erase(OwnableItem item, OwnerRequest request) {
@@ -22,7 +22,7 @@ public class ErasingOwnerWords {
                 .then(owner -> relay.alone(item, session -> {
                     Owner.purchases(item.verdict().events())
                             .forEach(event ->
-                                    outbox.opening(session, event.opening()).ifPresent(session::remove));
+                                    commitments.opening(session, event.opening()).ifPresent(session::remove));
                     ShowingOwnership.endAll(session, item);
                     return OwnerAnswer.of(owner);
                 }));

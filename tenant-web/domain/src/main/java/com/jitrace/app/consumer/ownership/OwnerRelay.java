@@ -70,7 +70,7 @@ public class OwnerRelay {
         } else if (LIMITED.contains(act.type()) && withinADay(item, act.type()) >= ACTS_A_DAY_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
-        long id = outbox.carry(session, item.issued().brand(), item.brandParty(), batch.get());
+        long id = outbox.addForOwner(session, item.issued().brand(), item.brandParty(), batch.get());
         Sql.of(
                         "UPDATE owner_act SET owner_sequence = ?, digest = ?, outbox_id = ? WHERE item = ?",
                         item.sequence(),

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -27,14 +27,14 @@ public class ProofDataReader {
     private final CodeLookup decoding;
     private final ReadModel model;
     private final Catalogue catalogue;
-    private final Outbox outbox;
+    private final Commitments commitments;
 
     @Inject
-    ProofDataReader(CodeLookup decoding, ReadModel model, Catalogue catalogue, Outbox outbox) {
+    ProofDataReader(CodeLookup decoding, ReadModel model, Catalogue catalogue, Commitments commitments) {
         this.decoding = decoding;
         this.model = model;
         this.catalogue = catalogue;
-        this.outbox = outbox;
+        this.commitments = commitments;
     }
 
     /** The input for an item's proof; call it in the transaction that read the journey. */
@@ -72,7 +72,7 @@ public class ProofDataReader {
                 .map(step -> step.event().opening())
                 .filter(commitment -> !commitment.isEmpty())
                 .distinct()
-                .flatMap(commitment -> outbox.opening(session, commitment).stream())
+                .flatMap(commitment -> commitments.opening(session, commitment).stream())
                 .map(opening -> new Proof.Opened(opening.salt(), opening.content()))
                 .toList();
         Optional<String> certified = model.product(session, item.productId()).map(CertifiedProduct::sheetHash);

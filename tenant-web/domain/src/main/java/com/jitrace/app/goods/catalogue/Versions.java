@@ -2,7 +2,8 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
@@ -21,15 +22,17 @@ class Versions {
     /** A product with new data, and the statement for the chain. */
     record Change(Product product, Statement statement) {}
 
-    private final Outbox outbox;
     private final Clock clock;
     private final RandomGenerator chance;
+    private final Commitments commitments;
+    private final Documents documents;
 
     @Inject
-    Versions(Outbox outbox, Clock clock, RandomGenerator chance) {
-        this.outbox = outbox;
+    Versions(Clock clock, RandomGenerator chance, Commitments commitments, Documents documents) {
         this.clock = clock;
         this.chance = chance;
+        this.commitments = commitments;
+        this.documents = documents;
     }
 
     static Optional<Product> product(Session session, Gtin gtin) {
@@ -50,7 +53,7 @@ class Versions {
             return added;
         });
         product.describe(sheet);
-        outbox.keep(session, sheet.json());
+        documents.storeDocument(session, sheet.json());
         return Optional.of(new Change(product, statement(session, product, gtin, known.isEmpty())));
     }
 
@@ -59,7 +62,7 @@ class Versions {
             return new com.jitrace.chain.entry.Product(
                     product.id(), Optional.empty(), Optional.empty(), product.sheetHash());
         }
-        String commitment = outbox.commit(session, CanonicalJson.EMPTY.with("gtin", gtin.value()));
+        String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("gtin", gtin.value()));
         String owned =
                 Hash.over(gtin.value().getBytes(StandardCharsets.US_ASCII)).hex();
         return new com.jitrace.chain.entry.Product(

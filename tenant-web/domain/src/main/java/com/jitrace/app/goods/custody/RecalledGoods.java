@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -69,10 +69,8 @@ public class RecalledGoods {
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
     private final ReadModel model;
-    private final Outbox outbox;
-
-    @Inject
-    private CurrentUser user;
+    private final CurrentUser user;
+    private final Documents documents;
 
     @Inject
     RecalledGoods(
@@ -80,12 +78,14 @@ public class RecalledGoods {
             Organisations organisations,
             VisibleCodes visibleCodes,
             ReadModel model,
-            Outbox outbox) {
+            CurrentUser user,
+            Documents documents) {
         this.databases = databases;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.model = model;
-        this.outbox = outbox;
+        this.user = user;
+        this.documents = documents;
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
@@ -199,7 +199,7 @@ public class RecalledGoods {
     }
 
     private Words words(Session session, RecallFlag flag) {
-        return outbox.document(session, flag.doc())
+        return documents.document(session, flag.doc())
                 .map(notice -> new Words(unended(notice.text("reason")), notice.text("remedy")))
                 .orElseGet(() -> new Words(flag.reason(), ""));
     }

@@ -6,9 +6,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Pack;
@@ -34,15 +32,13 @@ import org.hibernate.Session;
 class PackingRows {
     private final Recording recording;
     private final UnitLabels labels;
-    private final Outbox outbox;
     private final Clock clock;
     private final RandomGenerator chance;
 
     @Inject
-    PackingRows(Recording recording, UnitLabels labels, Outbox outbox, Clock clock, RandomGenerator chance) {
+    PackingRows(Recording recording, UnitLabels labels, Clock clock, RandomGenerator chance) {
         this.recording = recording;
         this.labels = labels;
-        this.outbox = outbox;
         this.clock = clock;
         this.chance = chance;
     }
@@ -125,9 +121,7 @@ class PackingRows {
         if (sscc.isEmpty()) {
             return details;
         }
-        labels.keep(session, unit.id(), sscc.get());
-        return details.withDoc(outbox.commit(
-                session, CanonicalJson.EMPTY.with("sscc", sscc.get().value())));
+        return details.withDoc(labels.labelNewUnit(session, unit.id(), sscc.get()));
     }
 
     /** The packing as one entry, or as several when one cannot name all the items. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Lot;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,15 +24,15 @@ public class Lots {
      */
     public record Named(String id, Optional<Lot> opening) {}
 
-    private final Outbox outbox;
     private final Clock clock;
     private final RandomGenerator chance;
+    private final Commitments commitments;
 
     @Inject
-    Lots(Outbox outbox, Clock clock, RandomGenerator chance) {
-        this.outbox = outbox;
+    Lots(Clock clock, RandomGenerator chance, Commitments commitments) {
         this.clock = clock;
         this.chance = chance;
+        this.commitments = commitments;
     }
 
     public Named named(Session session, String product, String label) {
@@ -46,7 +46,7 @@ public class Lots {
         }
         String id = OrganisationId.random(chance).value();
         session.persist(new ProductionLot(id, product, label, clock.millis()));
-        String commitment = outbox.commit(session, CanonicalJson.EMPTY.with("lot", label));
+        String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("lot", label));
         return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));
     }
 

@@ -11,8 +11,6 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
@@ -30,16 +28,13 @@ class PackingEntries {
     private final Recording recording;
     private final ExpectedGoodsReader reader;
     private final UnitLabels labels;
-    private final Outbox outbox;
     private final RandomGenerator chance;
 
     @Inject
-    PackingEntries(
-            Recording recording, ExpectedGoodsReader reader, UnitLabels labels, Outbox outbox, RandomGenerator chance) {
+    PackingEntries(Recording recording, ExpectedGoodsReader reader, UnitLabels labels, RandomGenerator chance) {
         this.recording = recording;
         this.reader = reader;
         this.labels = labels;
-        this.outbox = outbox;
         this.chance = chance;
     }
 
@@ -62,9 +57,8 @@ class PackingEntries {
             return new Recorded.NotRecorded(
                     List.of(new Refusal(labels.sscc(session, unit).orElse(unit), "capture.in-itself")));
         }
-        label.ifPresent(sscc -> labels.keep(session, unit, sscc));
         Optional<String> commitment =
-                label.map(sscc -> outbox.commit(session, CanonicalJson.EMPTY.with("sscc", sscc.value())));
+                label.map(sscc -> labels.labelNewUnit(session, unit, sscc));
         Recorded recorded = recording.write(
                 session,
                 who,

@@ -13,9 +13,7 @@ import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Pack;
@@ -43,15 +41,8 @@ public class FillingCases {
     private final MovementRules rules;
     private final Recording recording;
     private final NumberingUnits numbers;
-
-    @Inject
-    private UnitLabels labels;
-
-    @Inject
-    private Outbox outbox;
-
-    @Inject
-    private RandomGenerator chance;
+    private final UnitLabels labels;
+    private final RandomGenerator chance;
 
     @Inject
     FillingCases(
@@ -59,12 +50,16 @@ public class FillingCases {
             SelectionResolver resolver,
             MovementRules rules,
             Recording recording,
-            NumberingUnits numbers) {
+            NumberingUnits numbers,
+            UnitLabels labels,
+            RandomGenerator chance) {
         this.databases = databases;
         this.resolver = resolver;
         this.rules = rules;
         this.recording = recording;
         this.numbers = numbers;
+        this.labels = labels;
+        this.chance = chance;
     }
 
     /** A new case or pallet, and what goes into it. */
@@ -142,9 +137,8 @@ public class FillingCases {
     }
 
     private Details labelled(Session session, Filling filling, Details details) {
-        filling.label().ifPresent(sscc -> labels.keep(session, filling.unit(), sscc));
         return filling.label()
-                .map(sscc -> details.withDoc(outbox.commit(session, CanonicalJson.EMPTY.with("sscc", sscc.value()))))
+                .map(sscc -> details.withDoc(labels.labelNewUnit(session, filling.unit(), sscc)))
                 .orElse(details);
     }
 }

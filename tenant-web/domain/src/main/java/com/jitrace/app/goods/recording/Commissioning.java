@@ -53,13 +53,20 @@ public class Commissioning {
     private final Recording recording;
     private final AuthorisationChoice authorisations;
     private final Outbox outbox;
+    private final DetailsFactory detailsFactory;
 
     @Inject
-    Commissioning(VisibleCodes visibleCodes, Recording recording, AuthorisationChoice authorisations, Outbox outbox) {
+    Commissioning(
+            VisibleCodes visibleCodes,
+            Recording recording,
+            AuthorisationChoice authorisations,
+            Outbox outbox,
+            DetailsFactory detailsFactory) {
         this.visibleCodes = visibleCodes;
         this.recording = recording;
         this.authorisations = authorisations;
         this.outbox = outbox;
+        this.detailsFactory = detailsFactory;
     }
 
     /** The code in typed or scanned text, which may be a link. */
@@ -96,7 +103,7 @@ public class Commissioning {
                 new Goods.Loose(items.subList(0, 1)),
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
-        Optional<Details> details = recording.details(session, recording.now(COMMISSION, where), share);
+        Optional<Details> details = detailsFactory.of(session, recording.now(COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }

@@ -11,14 +11,11 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Place;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.Unpack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,23 +45,19 @@ public class Recording {
     public record Event(String name, Optional<PlaceInput> where, long at) {}
 
     private final Outbox outbox;
-    private final AuthorisationChoice authorisations;
     private final ExpectedGoodsReader reader;
     private final GatedParts gated;
     private final Clock clock;
+    private final DetailsFactory detailsFactory;
 
     @Inject
     Recording(
-            Outbox outbox,
-            AuthorisationChoice authorisations,
-            ExpectedGoodsReader reader,
-            GatedParts gated,
-            Clock clock) {
+            Outbox outbox, ExpectedGoodsReader reader, GatedParts gated, Clock clock, DetailsFactory detailsFactory) {
         this.outbox = outbox;
-        this.authorisations = authorisations;
         this.reader = reader;
         this.gated = gated;
         this.clock = clock;
+        this.detailsFactory = detailsFactory;
     }
 
     public Event now(String name, Optional<PlaceInput> where) {
@@ -126,7 +119,7 @@ public class Recording {
         for (BrandShare part : parts) {
             DetailsKey key = DetailsKey.of(act, part);
             if (!entries.detailsByKey.containsKey(key)) {
-                Optional<Details> details = details(session, act, part);
+                Optional<Details> details = detailsFactory.of(session, act, part);
                 if (details.isEmpty()) {
                     return Optional.of(AuthorisationChoice.NEVER_AUTHORISED);
                 }
@@ -175,27 +168,5 @@ public class Recording {
                         shares.stream()
                                 .flatMap(share -> share.products().stream())
                                 .collect(java.util.stream.Collectors.toSet()));
-    }
-
-    /** The details of every statement about this share; empty when the party never had an authorisation. */
-    Optional<Details> details(Session session, Event act, BrandShare share) {
-        Details details = Details.none().withAt(act.at());
-        if (act.where().isPresent()) {
-            details = details.withPlace(place(session, act.where().get(), act.at()));
-        }
-        if (share.own()) {
-            return Optional.of(details);
-        }
-        return authorisations.best(session, act.name(), act.where(), share).map(details::withAuth);
-    }
-
-    private Place place(Session session, PlaceInput where, long at) {
-        Place coarse = Place.of(where.region());
-        if (where.city().isEmpty()) {
-            return coarse;
-        }
-        String day = LocalDate.ofInstant(java.time.Instant.ofEpochMilli(at), ZoneOffset.UTC)
-                .toString();
-        return new Place(coarse.country(), coarse.region(), Optional.of(outbox.commit(session, where.content(day))));
     }
 }

@@ -3,9 +3,11 @@ package com.jitrace.app.goods.unit;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -22,12 +24,14 @@ public class UnitLabels {
     private final Databases databases;
     private final Organisations organisations;
     private final Clock clock;
+    private final Commitments commitments;
 
     @Inject
-    UnitLabels(Databases databases, Organisations organisations, Clock clock) {
+    UnitLabels(Databases databases, Organisations organisations, Clock clock, Commitments commitments) {
         this.databases = databases;
         this.organisations = organisations;
         this.clock = clock;
+        this.commitments = commitments;
     }
 
     /** The unit with this id (32 hex digits) or with this SSCC on its label; the newest one, if a number was used again. */
@@ -56,6 +60,12 @@ public class UnitLabels {
                 .filter(unit -> session.find(UnitLabel.class, unit).createdAt()
                         > clock.millis() - Duration.ofDays(365).toMillis())
                 .isPresent();
+    }
+
+    /** Stores the label of a new unit, and returns the commitment to its SSCC for the packing's entry. */
+    public String labelNewUnit(Session session, String unit, Sscc sscc) {
+        keep(session, unit, sscc);
+        return commitments.createCommitment(session, CanonicalJson.EMPTY.with("sscc", sscc.value()));
     }
 
     public void keep(Session session, String unit, Sscc sscc) {

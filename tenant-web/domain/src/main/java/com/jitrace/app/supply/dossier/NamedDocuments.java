@@ -6,7 +6,7 @@ import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.Parts;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -59,14 +59,14 @@ class NamedDocuments {
     }
 
     private final Databases databases;
-    private final Outbox outbox;
     private final ProductFiles files;
+    private final Documents stored;
 
     @Inject
-    NamedDocuments(Databases databases, Outbox outbox, ProductFiles files) {
+    NamedDocuments(Databases databases, ProductFiles files, Documents stored) {
         this.databases = databases;
-        this.outbox = outbox;
         this.files = files;
+        this.stored = stored;
     }
 
     /** The documents by hash; empty when they are too large together. */
@@ -97,7 +97,7 @@ class NamedDocuments {
         while (!open.isEmpty()) {
             String hash = open.remove();
             if (seen.add(hash)) {
-                Optional<CanonicalJson> document = outbox.document(session, hash)
+                Optional<CanonicalJson> document = stored.document(session, hash)
                         .or(() -> new Parts(session)
                                 .specificationOf(hash)
                                 .map(known -> known.specification().json()));

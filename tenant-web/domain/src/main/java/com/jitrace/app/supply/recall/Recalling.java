@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -57,29 +57,34 @@ public class Recalling {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final Outbox outbox;
     private final ReadModel model;
     private final TwoPersons persons;
+    private final CurrentUser user;
+    private final RecallSubjects subjects;
+    private final Lots lots;
+    private final UnitLabels units;
+    private final Documents documents;
 
     @Inject
-    private CurrentUser user;
-
-    @Inject
-    private RecallSubjects subjects;
-
-    @Inject
-    private Lots lots;
-
-    @Inject
-    private UnitLabels units;
-
-    @Inject
-    Recalling(Databases databases, Organisations organisations, Outbox outbox, ReadModel model, TwoPersons persons) {
+    Recalling(
+            Databases databases,
+            Organisations organisations,
+            ReadModel model,
+            TwoPersons persons,
+            CurrentUser user,
+            RecallSubjects subjects,
+            Lots lots,
+            UnitLabels units,
+            Documents documents) {
         this.databases = databases;
         this.organisations = organisations;
-        this.outbox = outbox;
         this.model = model;
         this.persons = persons;
+        this.user = user;
+        this.subjects = subjects;
+        this.lots = lots;
+        this.units = units;
+        this.documents = documents;
     }
 
     /** The effect that a recall with this scope would have now; empty when this brand has no such goods on the chain. */
@@ -107,7 +112,7 @@ public class Recalling {
 
     private CanonicalJson words(Session session, RecallNotice notice) {
         return CanonicalJson.EMPTY
-                .with(NOTICE, outbox.keep(session, notice.json()))
+                .with(NOTICE, documents.storeDocument(session, notice.json()))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))
                 .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Scope;
@@ -18,14 +18,14 @@ import org.hibernate.Session;
 @Dependent
 class RecallsInForce {
     private final ReadModel model;
-    private final Outbox outbox;
     private final RecallSubjects subjects;
+    private final Documents documents;
 
     @Inject
-    RecallsInForce(ReadModel model, Outbox outbox, RecallSubjects subjects) {
+    RecallsInForce(ReadModel model, RecallSubjects subjects, Documents documents) {
         this.model = model;
-        this.outbox = outbox;
         this.subjects = subjects;
+        this.documents = documents;
     }
 
     /** Those whose index in the log is wanted, oldest first. */
@@ -58,7 +58,7 @@ class RecallsInForce {
         return new RecallProgress(
                 first.leafIndex(),
                 subjects.subject(session, scope),
-                outbox.document(session, first.doc()).map(RecallNotice::of),
+                documents.document(session, first.doc()).map(RecallNotice::of),
                 new AffectedItems(model, session).of(scope).orElse(Effect.NOTHING),
                 answers);
     }

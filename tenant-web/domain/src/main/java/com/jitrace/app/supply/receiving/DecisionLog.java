@@ -10,6 +10,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -53,12 +54,14 @@ class DecisionLog {
     private final Outbox outbox;
     private final Clock clock;
     private final RandomGenerator chance;
+    private final Documents documents;
 
     @Inject
-    DecisionLog(Outbox outbox, Clock clock, RandomGenerator chance) {
+    DecisionLog(Outbox outbox, Clock clock, RandomGenerator chance, Documents documents) {
         this.outbox = outbox;
         this.clock = clock;
         this.chance = chance;
+        this.documents = documents;
     }
 
     /**
@@ -79,7 +82,7 @@ class DecisionLog {
                 Optional.of(entry.overrules()).filter(id -> !id.isEmpty()),
                 clock.millis(),
                 who);
-        String doc = outbox.keep(session, GateScan.document(verdict, gate.lastDoc()));
+        String doc = documents.storeDocument(session, GateScan.document(verdict, gate.lastDoc()));
         Details details = Details.none()
                 .withAt(entry.scan().at())
                 .withPlace(Place.of(gate.region()))

@@ -5,16 +5,10 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
-import com.jitrace.app.sync.document.Document;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -36,21 +29,16 @@ public class Outbox {
 
     private final Databases databases;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final CurrentUser user;
+    private final ChainAvailability chainAvailability;
     private final BlockingQueue<OrganisationId> changed = new LinkedBlockingQueue<>();
 
     @Inject
-    private CurrentUser user;
-
-    @Inject
-    private ChainAvailability entrance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Outbox(Databases databases, Clock clock, RandomGenerator chance) {
+    Outbox(Databases databases, Clock clock, CurrentUser user, ChainAvailability chainAvailability) {
         this.databases = databases;
         this.clock = clock;
-        this.chance = chance;
+        this.user = user;
+        this.chainAvailability = chainAvailability;
     }
 
     /**
@@ -66,7 +54,7 @@ public class Outbox {
             SignedIn by,
             List<? extends Statement> statements) {
         if (user.origin().isRefusedAtStandstill()) {
-            entrance.mustBeOpen();
+            chainAvailability.mustBeOpen();
         }
         return store(
                 session,
@@ -80,8 +68,8 @@ public class Outbox {
     }
 
     /** The same for statements of an item's owner, who has no account: the party only carries them. */
-    public long carry(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
-        entrance.mustBeOpen();
+    public long addForOwner(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
+        chainAvailability.mustBeOpen();
         return store(
                 session,
                 organisation,
@@ -89,46 +77,9 @@ public class Outbox {
     }
 
     private long store(Session session, OrganisationId organisation, OutboxRow row) {
-
         session.persist(row);
         databases.afterCommit(() -> changed.add(organisation));
         return row.id();
-    }
-
-    /** Commits to a value: stores its salt and content, and returns the commitment for the chain. */
-    public String commit(Session session, CanonicalJson value) {
-        byte[] salt = new byte[com.jitrace.chain.merkle.Opening.SALT_BYTES];
-        chance.nextBytes(salt);
-        String commitment = new com.jitrace.chain.merkle.Opening(salt, value.canonical())
-                .commitment()
-                .hex();
-        session.persist(new Opening(commitment, salt, value.toString(), clock.millis()));
-        return commitment;
-    }
-
-    /** Stores a document and returns its SHA-256 for the chain; the same document twice is one row. */
-    public String keep(Session session, CanonicalJson document) {
-        String hash = Hash.over(document.canonical()).hex();
-        if (session.find(Document.class, hash) == null) {
-            session.persist(new Document(hash, document.toString(), clock.millis()));
-        }
-        return hash;
-    }
-
-    /** The document with this SHA-256, if this database has it. */
-    public Optional<CanonicalJson> document(Session session, String hash) {
-        return Optional.ofNullable(session.find(Document.class, hash))
-                .map(found -> CanonicalJson.parse(found.content().getBytes(StandardCharsets.UTF_8)));
-    }
-
-    /** Salt and content of a commitment, unless they were erased. */
-    public Optional<Opening> opening(Session session, String commitment) {
-        return Optional.ofNullable(session.find(Opening.class, commitment));
-    }
-
-    /** Loads many openings in one query, so that {@link #opening} finds them in the session. */
-    public void remember(Session session, Collection<String> commitments) {
-        session.byMultipleIds(Opening.class).multiLoad(List.copyOf(commitments));
     }
 
     public Optional<OutboxRow> find(OrganisationId organisation, long id) {

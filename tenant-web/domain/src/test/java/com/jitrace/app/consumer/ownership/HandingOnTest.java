@@ -69,7 +69,7 @@ class HandingOnTest {
                 replayed)) {
             long id = APPLICATION
                     .the(Databases.class)
-                    .of(brand, session -> outbox.carry(session, brand, party, List.of(forged)));
+                    .of(brand, session -> outbox.addForOwner(session, brand, party, List.of(forged)));
             APPLICATION.settle();
             assertThat(outbox.find(brand, id).map(OutboxRow::reason)).contains("OWNER_SIGNATURE");
         }

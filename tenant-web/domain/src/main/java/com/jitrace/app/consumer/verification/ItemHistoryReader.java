@@ -1,0 +1,117 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads an item's journey, lot, sale and recall, with the texts that the chain has only as hashes. */
+@ApplicationScoped
+class ItemHistoryReader {
+    private final ReadModel model;
+    private final Commitments commitments;
+    private final Documents documents;
+
+    @Inject
+    ItemHistoryReader(ReadModel model, Commitments commitments, Documents documents) {
+        this.model = model;
+        this.commitments = commitments;
+        this.documents = documents;
+    }
+
+    List<Verdict.Step> journey(Session session, IssuedItem item, String brandParty) {
+        List<ItemEvent> events = model.journey(session, item.ref(), item.index());
+        commitments.preloadOpenings(
+                session,
+                events.stream()
+                        .map(ItemEvent::opening)
+                        .filter(opening -> !opening.isEmpty())
+                        .collect(Collectors.toCollection(TreeSet::new)));
+        return events.stream()
+                .map(event -> new Verdict.Step(
+                        event,
+                        commitments.openedText(session, event.opening(), "city"),
+                        event.author().equals(brandParty)))
+                .toList();
+    }
+
+    String lot(Session session, String id) {
+        return Optional.of(id)
+                .filter(named -> !named.isEmpty())
+                .map(named -> session.find(CertifiedLot.class, named))
+                .map(lot -> commitments.openedText(session, lot.commitment(), "lot"))
+                .orElse("");
+    }
+
+    Optional<Verdict.Sale> sale(Session session, List<Verdict.Step> journey, String status) {
+        if (!status.equals(ItemState.SOLD)) {
+            return Optional.empty();
+        }
+        List<ItemEvent> events = journey.stream().map(Verdict.Step::event).toList();
+        List<ItemEvent> purchases = Owner.purchases(events);
+        // sales before the claim of an unsold item were taken back; its own place stands right before it
+        long from = events.stream()
+                .filter(event ->
+                        event.act().equals("claim") && !event.prior().status().equals(ItemState.SOLD))
+                .mapToLong(claim -> claim.leafIndex() - 1)
+                .max()
+                .orElse(0);
+        return journey.stream()
+                .filter(step -> step.event().leafIndex() >= from)
+                .filter(step -> step.event().act().equals("sell") || purchases.contains(step.event()))
+                .reduce((first, last) -> last)
+                .map(step -> {
+                    String day = commitments.openedText(session, step.event().opening(), "day");
+                    return new Verdict.Sale(
+                            day.isEmpty() ? day(step.event().happenedAt()) : day,
+                            step.city(),
+                            step.event().region());
+                });
+    }
+
+    Optional<Verdict.Recall> recall(
+            Session session, IssuedItem item, Optional<Product> product, ItemState state) {
+        List<RecallFlag> flags = model.recalls(session, item.productId(), item.ref(), item.index(), state);
+        if (flags.isEmpty()) {
+            return Optional.empty();
+        }
+        RecallFlag flag = flags.get(flags.size() - 1);
+        Optional<RecallNotice> notice = documents.document(session, flag.doc()).map(RecallNotice::of);
+        return Optional.of(new Verdict.Recall(
+                flag.target().scope(),
+                subject(session, flag.target(), item, product),
+                notice.map(RecallNotice::reason).orElse(flag.reason()),
+                notice.map(RecallNotice::remedy).orElse(""),
+                notice.map(RecallNotice::translations).orElse(Map.of())));
+    }
+
+    private String subject(Session session, RecallFlag.Target target, IssuedItem item, Optional<Product> product) {
+        return switch (target.scope()) {
+            case "product" -> product.map(Product::name).orElse("");
+            case "lot" -> lot(session, target.target());
+            case "unit" -> "";
+            default -> item.ref();
+        };
+    }
+
+    private static String day(long time) {
+        return Instant.ofEpochMilli(time).atOffset(ZoneOffset.UTC).toLocalDate().toString();
+    }
+}

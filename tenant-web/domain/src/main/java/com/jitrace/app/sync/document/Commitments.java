@@ -1,0 +1,56 @@
+package com.jitrace.app.sync.document;
+
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/** Creates salted commitments for the chain and stores what opens them, in the caller's transaction. */
+@ApplicationScoped
+public class Commitments {
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    @Inject
+    Commitments(Clock clock, RandomGenerator random) {
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Commits to a value: stores its salt and content, and returns the commitment for the chain. */
+    public String createCommitment(Session session, CanonicalJson value) {
+        byte[] salt = new byte[com.jitrace.chain.merkle.Opening.SALT_BYTES];
+        random.nextBytes(salt);
+        String commitment = new com.jitrace.chain.merkle.Opening(salt, value.canonical())
+                .commitment()
+                .hex();
+        session.persist(new Opening(commitment, salt, value.toString(), clock.millis()));
+        return commitment;
+    }
+
+    /** Salt and content of a commitment, unless they were erased. */
+    public Optional<Opening> opening(Session session, String commitment) {
+        return Optional.ofNullable(session.find(Opening.class, commitment));
+    }
+
+    /** Loads many openings in one query, so that {@link #opening} finds them in the session. */
+    public void preloadOpenings(Session session, Collection<String> commitments) {
+        session.byMultipleIds(Opening.class).multiLoad(List.copyOf(commitments));
+    }
+
+    /** A text field of the committed value; "" when there is no commitment or its opening was erased. */
+    public String openedText(Session session, String commitment, String field) {
+        return commitment.isEmpty()
+                ? ""
+                : opening(session, commitment)
+                        .flatMap(opening -> CanonicalJson.parse(opening.content().getBytes(StandardCharsets.UTF_8))
+                                .optionalText(field))
+                        .orElse("");
+    }
+}
