@@ -1,0 +1,59 @@
+package com.jitrace.app.sync.readmodel;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HexFormat;
+import java.util.List;
+import org.hibernate.Session;
+
+/** SHA-256 over every row of a read model, without the sums, in the order of the keys: the same chain gives the same digest. */
+public final class ReadModelDigest {
+    private static final List<String> TABLES = List.of(
+            "rm_cursor",
+            "rm_party",
+            "rm_licence",
+            "rm_product",
+            "rm_authorisation",
+            "rm_batch",
+            "rm_run",
+            "rm_event",
+            "rm_recall",
+            "rm_unit",
+            "rm_unit_event",
+            "rm_lot",
+            "rm_part",
+            "rm_stock",
+            "rm_stock_event");
+
+    private ReadModelDigest() {}
+
+    /** The digest of the read model in this session's database, 64 hex digits. */
+    public static String of(Session session) {
+        return session.doReturningWork(ReadModelDigest::digest);
+    }
+
+    private static String digest(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (String table : TABLES) {
+                digest.update((table + "\n").getBytes(StandardCharsets.US_ASCII));
+                try (ResultSet rows = statement.executeQuery("SELECT * FROM " + table + " ORDER BY 1, 2, 3")) {
+                    int columns = rows.getMetaData().getColumnCount();
+                    while (rows.next()) {
+                        for (int i = 1; i <= columns; i++) {
+                            digest.update((rows.getString(i) + "\u0000").getBytes(StandardCharsets.UTF_8));
+                        }
+                    }
+                }
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
