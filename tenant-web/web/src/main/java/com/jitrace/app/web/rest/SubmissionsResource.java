@@ -10,6 +10,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -95,7 +96,7 @@ public class SubmissionsResource {
     private JsonObjectBuilder describe(OrganisationId organisation) {
         long height =
                 databases.of(organisation, session -> model.cursor(session).height());
-        return JsonFactory.object().add("height", height).add("digest", model.digest(organisation));
+        return JsonFactory.object().add("height", height).add("digest", databases.of(organisation, ReadModelDigest::of));
     }
 
     private static JsonObjectBuilder json(OutboxRow row) {
