@@ -8,6 +8,7 @@ import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
@@ -244,7 +245,7 @@ final class BlockWriter {
                     block.height(),
                     block.time(),
                     leaf));
-            model.change(session, issue.batch(), 0, issue.count() - 1, state -> state.withStatus(ItemState.ISSUED));
+            new ReadModelWriter(session).change(issue.batch(), 0, issue.count() - 1, state -> state.withStatus(ItemState.ISSUED));
             sums.changed(
                     issue.batch(),
                     new Run(0, issue.count() - 1, ItemState.UNTOLD),

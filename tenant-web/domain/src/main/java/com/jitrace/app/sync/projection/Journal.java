@@ -4,6 +4,7 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitEvent;
@@ -84,7 +85,7 @@ final class Journal {
         boolean all = slice.own().contains(line.author())
                 || slice.own().contains(step.to())
                 || model.batch(session, ref).isPresent();
-        model.eachGroup(session, ref, spans, (touched, some) -> {
+        new ReadModelWriter(session).eachGroup(ref, spans, (touched, some) -> {
             List<Run> runs = touched.runs();
             for (Run.Span span : some) {
                 for (Run run : Run.within(runs, span.first(), span.last())) {

@@ -1,17 +1,12 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationQueue;
-import com.jitrace.app.organisation.tenancy.Provisioning;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,35 +18,28 @@ import java.util.logging.Logger;
 @ApplicationScoped
 public class Projector {
     private static final Logger LOG = Logger.getLogger(Projector.class.getName());
-    private static final int BLOCKS_PER_TRANSACTION = 50;
 
     private final ChainGateway chain;
-    private final Databases databases;
-    private final ReadModel model;
-    private final BatchOwners references;
+    private final BatchOwners batchOwners;
     private final Slices slices;
-    private final Map<OrganisationId, ReentrantLock> busy = new ConcurrentHashMap<>();
+    private final BackgroundExecutor background;
+    private final ReadModelFollower follower;
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
     private final OrganisationQueue due = new OrganisationQueue(1);
     private final ReentrantLock catchingUp = new ReentrantLock();
 
     @Inject
-    private Provisioning provisioning;
-
-    @Inject
-    private BlockProjection projection;
-
-    @Inject
-    private BackgroundExecutor background;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Projector(ChainGateway chain, Databases databases, ReadModel model, BatchOwners references, Slices slices) {
+    Projector(
+            ChainGateway chain,
+            BatchOwners batchOwners,
+            Slices slices,
+            BackgroundExecutor background,
+            ReadModelFollower follower) {
         this.chain = chain;
-        this.databases = databases;
-        this.model = model;
-        this.references = references;
+        this.batchOwners = batchOwners;
         this.slices = slices;
+        this.background = background;
+        this.follower = follower;
     }
 
     /**
@@ -59,8 +47,8 @@ public class Projector {
      * #behind}.
      */
     void announce() {
-        for (long height = references.height(); height < chain.head().height(); height = references.height()) {
-            references.apply(chain.blocks(height + 1, BLOCKS_PER_TRANSACTION));
+        for (long height = batchOwners.height(); height < chain.head().height(); height = batchOwners.height()) {
+            batchOwners.apply(chain.blocks(height + 1, ReadModelFollower.BLOCKS_PER_TRANSACTION));
         }
         slices.organisations().stream().filter(one -> !behind.contains(one)).forEach(due::add);
     }
@@ -139,35 +127,11 @@ public class Projector {
 
     /** Deletes the organisation's read model and projects it again from the first block; returns the digest of its rows. */
     public String rebuild(OrganisationId organisation) {
-        ReentrantLock lock = busy.computeIfAbsent(organisation, id -> new ReentrantLock());
-        lock.lock();
-        try {
-            provisioning.emptyReadModel(organisation);
-            follow(organisation);
-            return model.digest(organisation);
-        } finally {
-            lock.unlock();
-        }
+        return follower.rebuild(organisation);
     }
 
     /** Brings one organisation's read model up to the newest certified block; call it outside any transaction. */
     public void follow(OrganisationId organisation) {
-        ReentrantLock lock = busy.computeIfAbsent(organisation, id -> new ReentrantLock());
-        lock.lock();
-        try {
-            Slices.Parties parties = slices.parties(organisation);
-            boolean more = true;
-            while (more) {
-                more = databases.of(organisation, session -> {
-                    List<CertifiedBlock> blocks =
-                            chain.blocks(model.cursorToMove(session).height() + 1, BLOCKS_PER_TRANSACTION);
-                    Visibility slice = slices.slice(session, parties);
-                    blocks.forEach(block -> projection.apply(session, slice, block));
-                    return blocks.size() == BLOCKS_PER_TRANSACTION;
-                });
-            }
-        } finally {
-            lock.unlock();
-        }
+        follower.follow(organisation);
     }
 }

@@ -1,62 +1,21 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 import org.hibernate.Session;
 import org.hibernate.query.Query;
 
-/** Queries on the projected rows. Methods with a session run in the caller's transaction. */
+/** Queries on the projected rows. They run in the caller's transaction. */
 @ApplicationScoped
 public class ReadModel {
     private static final int ROWS_MAX = 500;
-    private static final List<String> TABLES = List.of(
-            "rm_cursor",
-            "rm_party",
-            "rm_licence",
-            "rm_product",
-            "rm_authorisation",
-            "rm_batch",
-            "rm_run",
-            "rm_event",
-            "rm_recall",
-            "rm_unit",
-            "rm_unit_event",
-            "rm_lot",
-            "rm_part",
-            "rm_stock",
-            "rm_stock_event");
-
-    private final Databases databases;
-
-    @Inject
-    ReadModel(Databases databases) {
-        this.databases = databases;
-    }
 
     public Cursor cursor(Session session) {
         return session.find(Cursor.class, Cursor.ONLY);
-    }
-
-    /** The cursor, locked for the caller that moves it: another web node that projects into this database waits until the transaction ends. */
-    public Cursor cursorToMove(Session session) {
-        return session.find(Cursor.class, Cursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
     }
 
     public Optional<CertifiedParty> party(Session session, String id) {
@@ -322,23 +281,6 @@ public class ReadModel {
         return (units.isEmpty() ? query : query.setParameterList("units", units)).list();
     }
 
-    /** Applies a change to items first…last of a batch and stores the resulting runs. */
-    public void change(Session session, String ref, int first, int last, UnaryOperator<ItemState> change) {
-        List<Run.Span> span = List.of(new Run.Span(first, last));
-        eachGroup(session, ref, span, (touched, spans) -> touched.change(spans, change));
-    }
-
-    /**
-     * Reads the runs that overlap some spans, and their neighbours, with which the changed runs may have to be merged. Calls {@code work} with the
-     * runs and the spans, group by group.
-     *
-     * @param spans ascending and disjoint
-     */
-    public void eachGroup(
-            Session session, String ref, List<Run.Span> spans, BiConsumer<TouchedRuns, List<Run.Span>> work) {
-        new RunGroups(session, ref).each(spans, work);
-    }
-
     /** The first rows of the runs that overlap first…last or are next to it. */
     static List<ItemRun> beside(Session session, String ref, int first, int last, int rowsMax) {
         return touching(session, ref, Math.max(0, first - 1), last == Integer.MAX_VALUE ? last : last + 1, rowsMax);
@@ -356,30 +298,5 @@ public class ReadModel {
                 .setParameter("last", last)
                 .setMaxResults(rowsMax)
                 .list();
-    }
-
-    /** SHA-256 over every row of the read model, without the sums, in the order of the keys: the same chain gives the same digest. */
-    public String digest(OrganisationId organisation) {
-        return databases.of(organisation, session -> session.doReturningWork(ReadModel::digest));
-    }
-
-    private static String digest(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (String table : TABLES) {
-                digest.update((table + "\n").getBytes(StandardCharsets.US_ASCII));
-                try (ResultSet rows = statement.executeQuery("SELECT * FROM " + table + " ORDER BY 1, 2, 3")) {
-                    int columns = rows.getMetaData().getColumnCount();
-                    while (rows.next()) {
-                        for (int i = 1; i <= columns; i++) {
-                            digest.update((rows.getString(i) + "\u0000").getBytes(StandardCharsets.UTF_8));
-                        }
-                    }
-                }
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

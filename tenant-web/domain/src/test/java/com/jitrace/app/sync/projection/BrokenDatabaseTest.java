@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Provisioning;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -63,8 +63,7 @@ class BrokenDatabaseTest {
     }
 
     private long height(OrganisationId organisation) {
-        ReadModel model = application.the(ReadModel.class);
-        return databases.of(organisation, session -> model.cursorToMove(session).height());
+        return databases.of(organisation, session -> new ReadModelWriter(session).cursorToMove().height());
     }
 
     /** Keeps the lines that name an organisation. */

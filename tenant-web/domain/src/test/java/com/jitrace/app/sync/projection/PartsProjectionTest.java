@@ -11,6 +11,7 @@ import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Assemble;
@@ -182,11 +183,11 @@ class PartsProjectionTest {
         block(MAKER, stock(Stock.Flow.OUT, 5, ""));
         for (Visibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
             again(slice);
-            String digest = model.digest(ORGANISATION);
+            String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
             APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
-            assertThat(model.digest(ORGANISATION)).isNotEqualTo(digest);
+            assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isNotEqualTo(digest);
             project(slice);
-            assertThat(model.digest(ORGANISATION)).isEqualTo(digest);
+            assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isEqualTo(digest);
         }
     }
 

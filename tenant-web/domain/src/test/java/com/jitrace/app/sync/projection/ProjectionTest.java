@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
@@ -116,11 +117,11 @@ class ProjectionTest {
         block(SHOP, correction(wrong, 4, 6));
         block(BRAND, new Recall(some(2, 7), Optional.of("glass"), Optional.empty()));
         project(OF_THE_BRAND);
-        String digest = model.digest(ORGANISATION);
+        String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
         APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
-        assertThat(model.digest(ORGANISATION)).isNotEqualTo(digest);
+        assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isNotEqualTo(digest);
         project(OF_THE_BRAND);
-        assertThat(model.digest(ORGANISATION)).isEqualTo(digest);
+        assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isEqualTo(digest);
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
@@ -94,8 +95,7 @@ class ScatteredItemsTest {
                 spans.add(new Run.Span(i, i));
             }
             DATABASES.of(ORGANISATION, session -> {
-                MODEL.eachGroup(
-                        session, REF, spans, (touched, some) -> touched.change(some, s -> s.withCustodian(who)));
+                new ReadModelWriter(session).eachGroup(REF, spans, (touched, some) -> touched.change(some, s -> s.withCustodian(who)));
                 return true;
             });
         }

@@ -17,11 +17,6 @@ class KnownRightsTest {
     private static final class Told extends ReadModel {
         private long granted = 100;
 
-        @SuppressWarnings("NullAway") // it answers without a database
-        Told() {
-            super(null);
-        }
-
         @Override
         public List<CertifiedLicence> licences(Session session) {
             return List.of(new CertifiedLicence("a".repeat(32), BRAND, granted, 1_000));
