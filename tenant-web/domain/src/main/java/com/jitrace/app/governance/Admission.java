@@ -147,7 +147,7 @@ public class Admission {
                 operator.organisation(),
                 session -> commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", organisation.name())));
         unitOfWork.inControlDatabase(session -> {
-            ProposalExecution.request(session, brand.value(), partner.value())
+            Applications.request(session, brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerRequest.State.PROPOSED));
             return true;
         });

@@ -121,7 +121,7 @@ public class InvitingPartners {
     private boolean ask(SignedIn admin, OrganisationId partner) {
         return unitOfWork.inControlDatabase(session -> {
             String brand = admin.organisationId();
-            if (ProposalExecution.request(session, brand, partner.value()).isPresent()) {
+            if (Applications.request(session, brand, partner.value()).isPresent()) {
                 return false;
             }
             session.persist(new PartnerRequest(

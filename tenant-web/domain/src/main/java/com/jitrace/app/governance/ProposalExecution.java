@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -16,28 +15,28 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Applies a signed proposal to the platform; every step can be repeated. */
 @ApplicationScoped
 class ProposalExecution {
-    private final Databases databases;
     private final Organisations organisations;
     private final Partners partners;
     private final Invitations invitations;
     private final Clock clock;
-
-    @Inject
-    private MailingApplicants applicants;
+    private final Applications applications;
 
     @Inject
     ProposalExecution(
-            Databases databases, Organisations organisations, Partners partners, Invitations invitations, Clock clock) {
-        this.databases = databases;
+            Organisations organisations,
+            Partners partners,
+            Invitations invitations,
+            Clock clock,
+            Applications applications) {
         this.organisations = organisations;
         this.partners = partners;
         this.invitations = invitations;
         this.clock = clock;
+        this.applications = applications;
     }
 
     /** Called before the statements are sent to the chain, because the projection of their block must find the organisation. */
@@ -63,13 +62,13 @@ class ProposalExecution {
 
     /** Called afterwards: closes the application and invites the brand's first administrator. */
     Optional<String> after(Proposal proposal, SignedIn operator) {
-        move(proposal, Application.State.ADMITTED, PartnerRequest.State.ADMITTED);
+        applications.move(proposal, Application.State.ADMITTED, PartnerRequest.State.ADMITTED);
         return invite(proposal, operator);
     }
 
     /** The proposal was declined or has expired; its application can be proposed again. */
     void undone(Proposal proposal) {
-        move(proposal, Application.State.OPEN, PartnerRequest.State.OPEN);
+        applications.move(proposal, Application.State.OPEN, PartnerRequest.State.OPEN);
     }
 
     /** Creates a link for a brand's first administrator; empty when there is no sign-in name or it has an account already. */
@@ -87,38 +86,6 @@ class ProposalExecution {
 
     static Invitee firstAdministrator(String login, String contact) {
         return new Invitee(login, contact, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER), true);
-    }
-
-    private void move(Proposal proposal, Application.State application, PartnerRequest.State request) {
-        CanonicalJson content = proposal.content();
-        databases.control(session -> {
-            if (proposal.kind() == Proposal.Kind.BRAND) {
-                application(session, content)
-                        .filter(found -> found.state() == Application.State.PROPOSED)
-                        .ifPresent(found -> applicants.move(session, found, application));
-            } else if (proposal.kind() == Proposal.Kind.PARTNER) {
-                request(session, content.text("brand"), content.text("partner"))
-                        .filter(found -> found.state() == PartnerRequest.State.PROPOSED)
-                        .ifPresent(found -> found.moveTo(request));
-            }
-            return true;
-        });
-    }
-
-    /** The application for which a proposal with this content was made. */
-    static Optional<Application> application(Session session, CanonicalJson content) {
-        return content.fields().containsKey("application")
-                ? Optional.ofNullable(session.find(Application.class, content.text("application")))
-                : Optional.empty();
-    }
-
-    static Optional<PartnerRequest> request(Session session, String brand, String partner) {
-        return session.createQuery(
-                        "from PartnerRequest r where r.brandId = :brand and r.partnerId = :partner",
-                        PartnerRequest.class)
-                .setParameter("brand", brand)
-                .setParameter("partner", partner)
-                .uniqueResultOptional();
     }
 
     /** An organisation of this kind, if there is one with this id. */

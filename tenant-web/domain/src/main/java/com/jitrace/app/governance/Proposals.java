@@ -83,7 +83,7 @@ public class Proposals {
         unitOfWork.inControlDatabase(session -> {
             session.persist(
                     new Proposal(id, kind, about, statements, content).by(operator, now, now + OPEN_FOR.toMillis()));
-            ProposalExecution.application(session, content).ifPresent(answered -> answered.proposedAs(id));
+            Applications.application(session, content).ifPresent(answered -> answered.proposedAs(id));
             return true;
         });
         return signer().isPresent() && approve(id) instanceof Stands stands

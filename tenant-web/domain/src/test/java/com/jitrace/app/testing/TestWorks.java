@@ -20,6 +20,7 @@ import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.part.DrawingCodes;
+import com.jitrace.app.supply.part.LabellingCases;
 import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.part.Specifying;
 import com.jitrace.app.supply.part.Tracing;
@@ -136,7 +137,7 @@ public final class TestWorks {
                 supplier(PackingParts.class, it -> it.pack(new Selection.Range(ref, first, last), each, PLACE));
         assertThat(packed).isInstanceOf(PackingIntoCases.Packed.class);
         settle();
-        return supplier(PackingParts.class, PackingParts::cases).stream()
+        return supplier(LabellingCases.class, LabellingCases::cases).stream()
                 .map(CaseLabel::number)
                 .toList();
     }

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.RecoveryNotice;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,9 +25,6 @@ public class DecidingRecoveries {
 
     /** A case with what the record says of its item. */
     public record CaseFile(RecoveryCase request, OwnableItem item, RecoveryCase.Stage stage) {}
-
-    @Inject
-    private Outbox outbox;
 
     private final UnitOfWork unitOfWork;
     private final LeftBrands left;
@@ -106,7 +102,7 @@ public class DecidingRecoveries {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
             }
             long outboxId = announce
-                    ? outbox.add(session, item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice))
+                    ? relay.announce(session, item, who, notice)
                     : 0;
             Sql.of(
                             "UPDATE owner_recovery SET decision = ?, outbox_id = ?, words = '' WHERE ?",

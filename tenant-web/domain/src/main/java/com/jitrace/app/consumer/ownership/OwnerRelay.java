@@ -1,9 +1,11 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.RecoveryNotice;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -79,6 +81,11 @@ public class OwnerRelay {
                         item.id())
                 .execute(session);
         return OwnerAnswer.of(item.sequence() + 1);
+    }
+
+    /** Call it within {@link #alone}. Gives the row of the outbox with which the brand announces an owner's new key. */
+    long announce(Session session, OwnableItem item, SignedIn who, RecoveryNotice notice) {
+        return outbox.add(session, item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice));
     }
 
     private Optional<LastAct> waiting(Session session, OwnableItem item) {

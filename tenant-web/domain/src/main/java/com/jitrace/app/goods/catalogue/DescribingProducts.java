@@ -1,19 +1,14 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -51,35 +46,29 @@ public class DescribingProducts {
         }
     }
 
-    @Inject
-    private Outbox outbox;
-
-    @Inject
-    private Packs packs;
-
     private final UnitOfWork unitOfWork;
     private final Versions versions;
-    private final Pictures pictures;
     private final ProductFiles files;
     private final Organisations organisations;
+    private final ProductChecks checks;
 
     @Inject
     DescribingProducts(
             UnitOfWork unitOfWork,
             Versions versions,
-            Pictures pictures,
             ProductFiles files,
-            Organisations organisations) {
+            Organisations organisations,
+            ProductChecks checks) {
         this.unitOfWork = unitOfWork;
         this.versions = versions;
-        this.pictures = pictures;
         this.files = files;
         this.organisations = organisations;
+        this.checks = checks;
     }
 
     /** Checks a catalogue; writes nothing. */
     CatalogueFile.Content check(Table table) {
-        return ownOnly(CatalogueFile.read(table, packs::problems, packs::canonical));
+        return checks.read(table);
     }
 
     /** The published data of the signed-in brand's product with this GTIN. */
@@ -96,7 +85,7 @@ public class DescribingProducts {
 
     /** Imports a catalogue file. */
     public Import take(byte[] file) {
-        return take(read(file));
+        return take(checks.read(file));
     }
 
     Import take(CatalogueFile.Content content) {
@@ -152,18 +141,12 @@ public class DescribingProducts {
     }
 
     private Import checked(ProductForm draft, Map<String, Translation> translations, SheetUse use) {
-        List<RowProblem> problems = new ArrayList<>(draft.problems(packs::problems));
-        translations.forEach((language, words) -> {
-            if (!words.fitsTheLimits()) {
-                problems.add(RowProblem.of(0, "translations", language, "product.translation-length"));
-            }
-        });
-        Gtin.read(draft.gtin()).flatMap(gtin -> foreign(0, gtin)).ifPresent(problems::add);
+        List<RowProblem> problems = checks.problems(draft, translations);
         if (!problems.isEmpty()) {
             return new Faulty(problems);
         }
         return unitOfWork.inOwnDatabase(session -> {
-            if (!pictures.has(session, draft.pictures())) {
+            if (!checks.hasPictures(session, draft)) {
                 return new Faulty(List.of(RowProblem.of(0, "pictures", "", "product.unknown-picture")));
             }
             Map<String, ProductForm.Held> held = held(session, draft);
@@ -194,11 +177,7 @@ public class DescribingProducts {
         if (changes.isEmpty()) {
             return new Described(0, 0);
         }
-        List<Statement> statements =
-                changes.stream().map(Versions.Change::statement).toList();
-        long row = outbox.add(session, who.organisation(), party, "product", who, statements);
-        versions.note(session, who, changes, row);
-        return new Described(row, changes.size());
+        return new Described(versions.send(session, who, party, changes), changes.size());
     }
 
     /** The first GTIN of the brand's first prefix, for an example; one for use inside a company (GS1 prefix 20) if it has none. */
@@ -221,26 +200,5 @@ public class DescribingProducts {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<ProductVersion> versions(String product) {
         return unitOfWork.inOwnDatabase(session -> Versions.of(session, product));
-    }
-
-    private CatalogueFile.Content read(byte[] file) {
-        return ownOnly(TableSlots.SLOTS.work(() -> CatalogueFile.read(file, packs::problems, packs::canonical)));
-    }
-
-    private CatalogueFile.Content ownOnly(CatalogueFile.Content content) {
-        List<RowProblem> problems = new ArrayList<>(content.problems());
-        content.rows().forEach(row -> foreign(row.number(), row.gtin()).ifPresent(problems::add));
-        return new CatalogueFile.Content(content.rows(), problems, content.notes());
-    }
-
-    /** The operators have verified the GS1 prefixes of each brand. A GTIN outside them belongs to another company. */
-    private Optional<RowProblem> foreign(int row, Gtin gtin) {
-        String prefixes = organisations
-                .find(unitOfWork.user().organisation())
-                .map(Organisation::prefixes)
-                .orElse("");
-        return gtin.isUnder(prefixes)
-                ? Optional.empty()
-                : Optional.of(RowProblem.of(row, "gtin", gtin.value(), "import.foreign-gtin", prefixes));
     }
 }

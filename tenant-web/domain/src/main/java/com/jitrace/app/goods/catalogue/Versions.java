@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
@@ -26,13 +27,15 @@ class Versions {
     private final RandomGenerator chance;
     private final Commitments commitments;
     private final Documents documents;
+    private final Outbox outbox;
 
     @Inject
-    Versions(Clock clock, RandomGenerator chance, Commitments commitments, Documents documents) {
+    Versions(Clock clock, RandomGenerator chance, Commitments commitments, Documents documents, Outbox outbox) {
         this.clock = clock;
         this.chance = chance;
         this.commitments = commitments;
         this.documents = documents;
+        this.outbox = outbox;
     }
 
     static Optional<Product> product(Session session, Gtin gtin) {
@@ -69,8 +72,10 @@ class Versions {
                 product.id(), Optional.of(owned), Optional.of(commitment), product.sheetHash());
     }
 
-    /** Stores the versions that one row of the outbox sends to the chain. */
-    void note(Session session, SignedIn who, List<Change> changes, long outboxRow) {
+    /** Sends the changes to the chain as one row of the outbox, whose id it returns, and stores their versions. */
+    long send(Session session, SignedIn who, String party, List<Change> changes) {
+        List<Statement> statements = changes.stream().map(Change::statement).toList();
+        long outboxRow = outbox.add(session, who.organisation(), party, "product", who, statements);
         for (Change change : changes) {
             String product = change.product().id();
             int version = of(session, product).size() + 1;
@@ -81,6 +86,7 @@ class Versions {
                     who.displayName(),
                     clock.millis()));
         }
+        return outboxRow;
     }
 
     /** The versions of a product, newest first. */

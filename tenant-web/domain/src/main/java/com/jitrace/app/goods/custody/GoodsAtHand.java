@@ -2,13 +2,12 @@ package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -19,7 +18,6 @@ import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -73,32 +71,24 @@ public class GoodsAtHand {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final ReadModel model;
     private final UnitLabels labels;
-    private final CurrentUser user;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    GoodsAtHand(
-            Databases databases, Organisations organisations, ReadModel model, UnitLabels labels, CurrentUser user) {
-        this.databases = databases;
+    GoodsAtHand(UnitOfWork unitOfWork, Organisations organisations, ReadModel model, UnitLabels labels) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.model = model;
         this.labels = labels;
-        this.user = user;
     }
 
     /** Goods that this organisation holds, sorted by place. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> stock(int offset) {
         List<String> own = parties();
-        return databases.of(
-                self(),
-                session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
+        return unitOfWork.inOwnDatabase(session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .sorted(Comparator.comparing(Lot::place)
                                 .thenComparing(Lot::ref)
@@ -110,9 +100,7 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> incoming(int offset) {
         List<String> own = parties();
-        return databases.of(
-                self(),
-                session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
+        return unitOfWork.inOwnDatabase(session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .toList());
     }
@@ -121,9 +109,7 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<UnderWay> underWay(int offset) {
         List<String> own = parties();
-        return databases.of(
-                self(),
-                session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
+        return unitOfWork.inOwnDatabase(session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
                         .map(row -> underWay(session, row))
                         .toList());
     }
@@ -139,16 +125,14 @@ public class GoodsAtHand {
                         GoodsGroup.of(row.ref(), row.run().state()).condition())
                 .number(session));
         return new UnderWay(
-                lot(session, row), row.run().state().addressee(), since, since > 0 && clock.millis() > time.due(since));
+                lot(session, row), row.run().state().addressee(), since, since > 0 && unitOfWork.now() > time.due(since));
     }
 
     /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public Optional<UnitView> unit(String named) {
         HashSet<String> own = new HashSet<>(parties());
-        return databases.of(
-                self(),
-                session -> labels.unit(session, named)
+        return unitOfWork.inOwnDatabase(session -> labels.unit(session, named)
                         .flatMap(id -> new Units(session).find(id))
                         .filter(unit -> UnitLabels.concerns(session, unit, own))
                         .map(unit -> new UnitView(
@@ -179,7 +163,7 @@ public class GoodsAtHand {
     }
 
     private OrganisationId self() {
-        return user.required().organisation();
+        return unitOfWork.user().organisation();
     }
 
     private List<String> parties() {

@@ -7,12 +7,11 @@ import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -65,51 +64,48 @@ public class RecalledGoods {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
     private final ReadModel model;
-    private final CurrentUser user;
     private final Documents documents;
 
     @Inject
     RecalledGoods(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
             VisibleCodes visibleCodes,
             ReadModel model,
-            CurrentUser user,
             Documents documents) {
-        this.databases = databases;
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.model = model;
-        this.user = user;
         this.documents = documents;
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<Recalled> ofOthers() {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         return atHand(organisations.parties(self).stream()
                 .filter(party -> !party.tenant().equals(self))
                 .toList());
     }
 
     private List<Recalled> atHand(List<Party> parties) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         List<Recalled> all = new ArrayList<>();
         for (Party party : parties) {
-            if (databases.of(
+            if (unitOfWork.inDatabaseOf(
                     party.tenant(), session -> model.recallsInForce(session).isEmpty())) {
                 continue;
             }
-            List<Hull> hulls = databases.of(self, session -> hulls(session, party.id())).stream()
+            List<Hull> hulls = unitOfWork.inDatabaseOf(self, session -> hulls(session, party.id())).stream()
                     .flatMap(items -> hull(self, items).stream())
                     .toList();
             List<Flagged> flagged = flagged(party.tenant(), hulls);
-            all.addAll(databases.of(self, session -> held(session, party.id(), flagged)));
+            all.addAll(unitOfWork.inDatabaseOf(self, session -> held(session, party.id(), flagged)));
         }
         return all;
     }
@@ -165,7 +161,7 @@ public class RecalledGoods {
     private List<Flagged> flagged(OrganisationId brand, List<Hull> hulls) {
         return hulls.isEmpty()
                 ? List.of()
-                : databases.of(brand, session -> {
+                : unitOfWork.inDatabaseOf(brand, session -> {
                     List<Flagged> all = new ArrayList<>();
                     for (RecallFlag flag : model.recallsInForce(session)) {
                         Words words = words(session, flag);

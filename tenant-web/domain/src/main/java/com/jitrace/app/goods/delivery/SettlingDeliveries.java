@@ -4,15 +4,13 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,45 +46,38 @@ public class SettlingDeliveries {
      */
     public record NotSettled(String code) implements Settlement {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final FollowingReports following;
     private final SettlementMoves moves;
     private final Events events;
-    private final CurrentUser user;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    SettlingDeliveries(
-            Databases databases, FollowingReports following, SettlementMoves moves, Events events, CurrentUser user) {
-        this.databases = databases;
+    SettlingDeliveries(UnitOfWork unitOfWork, FollowingReports following, SettlementMoves moves, Events events) {
+        this.unitOfWork = unitOfWork;
         this.following = following;
         this.moves = moves;
         this.events = events;
-        this.user = user;
     }
 
     /** Reports about deliveries that this organisation sent or received: first the open ones, then the most recently closed. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<ReportedPieces> all() {
-        return lines(user.required(), true);
+        return lines(unitOfWork.user(), true);
     }
 
     /** The open reports. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<ReportedPieces> newest() {
-        return lines(user.required(), false);
+        return lines(unitOfWork.user(), false);
     }
 
     private List<ReportedPieces> lines(SignedIn who, boolean withEnded) {
         OrganisationId self = who.organisation();
-        databases.of(self, session -> {
-            following.endWhatEnded(session, clock.millis()).forEach(report -> events.publish(session, report.change()));
+        unitOfWork.inDatabaseOf(self, session -> {
+            following.endWhatEnded(session, unitOfWork.now()).forEach(report -> events.publish(session, report.change()));
             return true;
         });
-        return databases.of(self, session -> {
+        return unitOfWork.inDatabaseOf(self, session -> {
             DeliveryReports reports = new DeliveryReports(session);
             return Stream.concat(reports.open().stream(), withEnded ? reports.ended().stream() : Stream.of())
                     .flatMap(report -> following.lines(session, who, report).stream())
@@ -101,18 +92,18 @@ public class SettlingDeliveries {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Settlement settle(String id, DeliveryDecision decision, Optional<PlaceInput> where) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         OrganisationId self = who.organisation();
-        Optional<DeliveryReport> found = databases.of(self, session -> new DeliveryReports(session).find(id));
+        Optional<DeliveryReport> found = unitOfWork.inDatabaseOf(self, session -> new DeliveryReports(session).find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
-        Pieces pieces = databases.of(self, session -> following.open(session, who, found.get(), decision));
+        Pieces pieces = unitOfWork.inDatabaseOf(self, session -> following.open(session, who, found.get(), decision));
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
         List<SettlementMoves.Move> planned = moves.plan(self, found.get(), pieces, decision);
-        return databases.of(self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
+        return unitOfWork.inDatabaseOf(self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
     }
 
     private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}
@@ -122,13 +113,13 @@ public class SettlingDeliveries {
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDecision.KEEP) {
             boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
-            report.end(missing ? DeliveryState.TURNED_UP : DeliveryState.GOOD_AFTER_ALL, clock.millis());
+            report.end(missing ? DeliveryState.TURNED_UP : DeliveryState.GOOD_AFTER_ALL, unitOfWork.now());
             events.publish(session, report.change());
             return new Settled(List.of(), choice.decision(), items);
         }
-        boolean allowed = moves.areAllowed(session, planned, choice.where(), clock.millis());
+        boolean allowed = moves.areAllowed(session, planned, choice.where(), unitOfWork.now());
         if (choice.decision() == DeliveryDecision.ASK_BACK || !allowed && SettlementMoves.areCorrections(planned)) {
-            report.askBack(clock.millis());
+            report.askBack(unitOfWork.now());
             events.publish(session, report.change());
             return new Settled(List.of(), DeliveryDecision.ASK_BACK, items);
         } else if (!allowed) {

@@ -1,28 +1,16 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,33 +24,24 @@ import org.hibernate.Session;
 /** Writes the good rows of an imported file into the outbox and marks the file as committed, in one transaction. */
 @ApplicationScoped
 public class CommittingImport {
-    /** Rows that become one entry for each brand: they share place, time and addressee. */
-    private record Group(Optional<PlaceInput> where, long at, String other) {}
-
     private final Databases databases;
     private final Organisations organisations;
     private final SelectionResolver resolver;
-    private final Recording recording;
-    private final Clock clock;
-
-    @Inject
-    private PackingRows packing;
-
-    @Inject
-    private Partners partners;
+    private final PackingRows packing;
+    private final MovementRows movements;
 
     @Inject
     CommittingImport(
             Databases databases,
             Organisations organisations,
             SelectionResolver resolver,
-            Recording recording,
-            Clock clock) {
+            PackingRows packing,
+            MovementRows movements) {
         this.databases = databases;
         this.organisations = organisations;
         this.resolver = resolver;
-        this.recording = recording;
-        this.clock = clock;
+        this.packing = packing;
+        this.movements = movements;
     }
 
     /** The receipt of an earlier commit of the same file for the same act. */
@@ -96,7 +75,7 @@ public class CommittingImport {
         Map<OrganisationId, Party> parties = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
         organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
         Work work = new Work(who, rows, units, parties);
-        if (file.act().equals("ship") && !mayShip(work)) {
+        if (file.act().equals("ship") && !movements.mayShip(work)) {
             return new ImportingMovements.NotTaken("partners.not-for-shipping");
         }
         return databases.of(who.organisation(), session -> {
@@ -108,7 +87,7 @@ public class CommittingImport {
                 return earlier.get();
             }
             row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
-            return row.act().equals("pack") ? packing.write(session, row, work) : write(session, row, work);
+            return row.act().equals("pack") ? packing.write(session, row, work) : movements.write(session, row, work);
         });
     }
 
@@ -154,48 +133,5 @@ public class CommittingImport {
                     .forEach(shares::add);
             return shares;
         }
-    }
-
-    private ImportingMovements.Outcome write(Session session, MovementImport row, Work work) {
-        Map<Group, List<ImportCheck.Good>> groups = work.rows().stream()
-                .collect(Collectors.groupingBy(
-                        good -> new Group(good.where(), good.at(), good.other()),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        Recording.Entries entries = recording.begin(session, work.items(work.rows()));
-        for (Map.Entry<Group, List<ImportCheck.Good>> one : groups.entrySet()) {
-            Group group = one.getKey();
-            Optional<String> refused = recording.add(
-                    session,
-                    entries,
-                    new Recording.Event(row.act(), group.where(), group.at()),
-                    work.shares(one.getValue()),
-                    (share, details) -> List.of(movement(row.act(), share.goods(), group.other(), details)));
-            if (refused.isPresent()) {
-                return new ImportingMovements.NotTaken(refused.get());
-            }
-        }
-        Recorded.Waiting waiting = recording.send(session, work.who(), row.act(), entries);
-        row.committed(row.commitKeyToBe(), waiting.outboxIds(), waiting.items(), clock.millis());
-        return receipt(row, false);
-    }
-
-    private boolean mayShip(Work work) {
-        return work.rows().stream().collect(Collectors.groupingBy(ImportCheck.Good::other)).entrySet().stream()
-                .allMatch(to -> work.shares(to.getValue()).stream()
-                        .map(BrandShare::party)
-                        .distinct()
-                        .allMatch(from -> partners.mayShip(from, to.getKey())));
-    }
-
-    private static Movement movement(String act, Goods goods, String to, Details details) {
-        return switch (act) {
-            case "ship" -> new Ship(goods, to, details);
-            case "receive" -> new Receive(goods, details);
-            case "sell" -> new Sell(goods, details);
-            case "return" -> new Return(goods, details);
-            case "release" -> new Release(goods, Optional.empty(), details);
-            default -> throw new IllegalStateException("an act that no file can have: " + act);
-        };
     }
 }

@@ -1,25 +1,19 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -29,7 +23,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -81,42 +74,23 @@ public class ImportingMovements {
         }
     }
 
-    private final Databases databases;
-    private final VisibleCodes visibleCodes;
+    private final UnitOfWork unitOfWork;
     private final CommittingImport committing;
-    private final AddresseeNames partners;
-    private final CurrentUser user;
+    private final SecurityLog log;
+    private final CheckingImport checking;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    private SecurityLog log;
-
-    @Inject
-    private CheckingRows rows;
-
-    @Inject
-    ImportingMovements(
-            Databases databases,
-            VisibleCodes visibleCodes,
-            CommittingImport committing,
-            AddresseeNames partners,
-            CurrentUser user) {
-        this.databases = databases;
-        this.visibleCodes = visibleCodes;
+    ImportingMovements(UnitOfWork unitOfWork, CommittingImport committing, SecurityLog log, CheckingImport checking) {
+        this.unitOfWork = unitOfWork;
         this.committing = committing;
-        this.partners = partners;
-        this.user = user;
+        this.log = log;
+        this.checking = checking;
     }
 
     /** Reads a file and finds its columns by their names; the zone is that of times which name none. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Outcome read(String act, byte[] bytes, ZoneId zone) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         if (!ACTS.contains(act) || act.equals("release") && !who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
             return new NotTaken("movements.no-act");
         }
@@ -131,13 +105,13 @@ public class ImportingMovements {
             return new NotTaken("movements.no-file", e.why());
         }
         MovementImport fresh = new MovementImport(
-                OrganisationId.random(chance).value(), act, Hash.over(bytes).hex(), who.accountId(), clock.millis());
+                unitOfWork.newId(), act, Hash.over(bytes).hex(), who.accountId(), unitOfWork.now());
         fresh.keep(file);
-        databases.of(who.organisation(), session -> {
+        unitOfWork.inDatabaseOf(who.organisation(), session -> {
             session.persist(fresh);
             return true;
         });
-        return dryRun(fresh);
+        return checking.dryRun(fresh);
     }
 
     /** The state of an import of this organisation. Imports of others give the same answer as ids that do not exist. */
@@ -149,15 +123,15 @@ public class ImportingMovements {
     /** The signed-in person's newest upload of the last day, unless that file is recorded: its time by its id. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Map<String, Long> unfinished() {
-        SignedIn who = user.required();
-        return databases.of(
+        SignedIn who = unitOfWork.user();
+        return unitOfWork.inDatabaseOf(
                 who.organisation(),
                 Sql.of(
                         "SELECT id, created_at FROM (SELECT id, created_at, act, file_hash FROM movement_import"
                                 + " WHERE created_by = ? AND created_at > ? ORDER BY created_at DESC LIMIT 1) n WHERE NOT EXISTS"
                                 + " (SELECT 1 FROM movement_import c WHERE c.commit_key = CONCAT(n.act, ':', n.file_hash))",
                         who.accountId(),
-                        clock.millis() - Duration.ofDays(1).toMillis())::sums);
+                        unitOfWork.now() - Duration.ofDays(1).toMillis())::sums);
     }
 
     /** Assigns the fields to columns: field name to column number, counted from 0. */
@@ -201,8 +175,8 @@ public class ImportingMovements {
     public Optional<String> badRows(String id, BiFunction<RowFault, ImportFile, String> say) {
         return find(id).map(row -> {
             ImportFile file = row.file();
-            ImportCheck.Result result = check(row);
-            log.record(user.required(), SecurityEvent.Kind.EXPORT, "bad-rows.csv " + row.fileHash());
+            ImportCheck.Result result = checking.check(row);
+            log.record(unitOfWork.user(), SecurityEvent.Kind.EXPORT, "bad-rows.csv " + row.fileHash());
             StringBuilder out = new StringBuilder(ImportFile.line(java.util.stream.Stream.concat(
                             file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
                     .toList()));
@@ -226,7 +200,7 @@ public class ImportingMovements {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Outcome commit(String id, boolean leaveOut) {
-        return commit(user.required(), id, leaveOut, session -> {});
+        return commit(unitOfWork.user(), id, leaveOut, session -> {});
     }
 
     /** @param first runs at the beginning of the transaction that records the rows */
@@ -235,13 +209,13 @@ public class ImportingMovements {
         if (found.isEmpty()) {
             return new NotTaken("movements.unknown");
         }
-        Optional<Receipt> earlier = databases.of(
+        Optional<Receipt> earlier = unitOfWork.inDatabaseOf(
                 who.organisation(),
                 session -> committing.earlier(session, found.get().commitKeyToBe(), true));
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        ImportCheck.Result result = check(found.get());
+        ImportCheck.Result result = checking.check(found.get());
         if (!result.faults().isEmpty() && !leaveOut) {
             return new NotTaken("movements.faults");
         }
@@ -261,9 +235,7 @@ public class ImportingMovements {
     }
 
     private Outcome change(String id, java.util.function.UnaryOperator<ImportFile> change) {
-        Optional<MovementImport> changed = databases.of(
-                user.required().organisation(),
-                session -> find(session, id).map(row -> {
+        Optional<MovementImport> changed = unitOfWork.inOwnDatabase(session -> find(session, id).map(row -> {
                     if (!row.isCommitted()) {
                         row.keep(change.apply(row.file()));
                     }
@@ -273,55 +245,11 @@ public class ImportingMovements {
     }
 
     private Outcome state(MovementImport row) {
-        return row.isCommitted() ? CommittingImport.receipt(row, true) : dryRun(row);
-    }
-
-    private DryRun dryRun(MovementImport row) {
-        ImportCheck.Result result = check(row);
-        ImportFile file = row.file();
-        return new DryRun(
-                row.id(),
-                row.act(),
-                row.fileHash(),
-                file,
-                result.good().size(),
-                result.faults(),
-                ImportPreview.of(
-                        row.act(), file, result.good(), rows.opened(user.required(), row.act(), result.good())));
-    }
-
-    private ImportCheck.Result check(MovementImport row) {
-        ImportFile file = row.file();
-        return rows.check(
-                user.required(),
-                row.act(),
-                file,
-                new ImportCheck(
-                                file,
-                                row.act(),
-                                clock.millis(),
-                                issued(),
-                                partners.of(user.required().organisation()))
-                        .check());
-    }
-
-    private ImportCheck.CodeTable issued() {
-        OrganisationId self = user.required().organisation();
-        return new ImportCheck.CodeTable() {
-            @Override
-            public Map<Code, IssuedItem> locate(List<Code> codes) {
-                return visibleCodes.locate(self, codes);
-            }
-
-            @Override
-            public List<Code> nearest(String mistyped) {
-                return visibleCodes.nearest(self, mistyped);
-            }
-        };
+        return row.isCommitted() ? CommittingImport.receipt(row, true) : checking.dryRun(row);
     }
 
     private Optional<MovementImport> find(String id) {
-        return databases.of(user.required().organisation(), session -> find(session, id));
+        return unitOfWork.inOwnDatabase(session -> find(session, id));
     }
 
     private static Optional<MovementImport> find(Session session, String id) {

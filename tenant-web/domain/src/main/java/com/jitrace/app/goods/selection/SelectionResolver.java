@@ -2,13 +2,9 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.unit.UnitLabels;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
@@ -28,32 +24,18 @@ import java.util.stream.Collectors;
 /** Finds the items of a selection, and the party as which this organisation acts for each brand. */
 @ApplicationScoped
 public class SelectionResolver {
-    private static final int ON_THE_WAY_MAX = 200;
-
     /** So many ranges fit into the bytes of an entry also with the longest numbers. */
     private static final int PORTION_RANGES_MAX = 1_500;
 
-    /** The contents of a unit: the batches of its items, and the number of items. */
-    private record Content(String unit, Set<String> refs, int count) {}
-
-    private final Databases databases;
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
-    private final UnitLabels labels;
+    private final UnitContents unitContents;
 
     @Inject
-    private Outbox outbox;
-
-    @Inject
-    private Projector projector;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    SelectionResolver(Databases databases, Organisations organisations, VisibleCodes visibleCodes, UnitLabels labels) {
-        this.databases = databases;
+    SelectionResolver(Organisations organisations, VisibleCodes visibleCodes, UnitContents unitContents) {
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
-        this.labels = labels;
+        this.unitContents = unitContents;
     }
 
     public ResolvedSelection resolve(OrganisationId self, Selection selection) {
@@ -73,7 +55,7 @@ public class SelectionResolver {
         List<BrandShare> shares = new ArrayList<>();
         Pieces taken = Pieces.NONE;
         for (BrandShare share : named.shares()) {
-            Pieces more = pieces(self, share).without(taken);
+            Pieces more = unitContents.pieces(self, share).without(taken);
             shares.addAll(portions(share, more));
             taken = taken.or(more);
         }
@@ -82,17 +64,8 @@ public class SelectionResolver {
 
     /** The items of a unit in its place; the unit itself when one entry cannot name them. */
     public BrandShare opened(OrganisationId self, BrandShare unit) {
-        List<BrandShare> items = portions(unit, pieces(self, unit));
+        List<BrandShare> items = portions(unit, unitContents.pieces(self, unit));
         return items.size() == 1 ? items.getFirst() : unit;
-    }
-
-    private Pieces pieces(OrganisationId self, BrandShare share) {
-        return share.goods() instanceof Goods.OfUnit unit
-                ? databases.of(
-                        self,
-                        session -> new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX))
-                                .pieces(unit.unit()))
-                : Pieces.ofItems(share.items());
     }
 
     private static List<BrandShare> portions(BrandShare share, Pieces pieces) {
@@ -152,21 +125,12 @@ public class SelectionResolver {
 
     /** The unit with this id or SSCC, if this organisation may see it. */
     public Optional<String> unit(OrganisationId self, String named) {
-        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
-        return databases.of(self, session -> {
-            PackedGoods packed = new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX));
-            return labels.unit(session, named).filter(unit -> packed.isKnownTo(unit, own));
-        });
+        return unitContents.unit(self, named);
     }
 
     /** The units that this organisation may move, by the name that was given; faults of the others go to {@code wrong}. */
     public Map<String, BrandShare> units(OrganisationId self, Collection<String> named, Consumer<Refusal> wrong) {
-        Map<String, Content> contents = contents(self, named);
-        if (contents.size() < Set.copyOf(named).size()) {
-            // the read model may not have a very recent shipment yet
-            projector.follow(self);
-            contents = contents(self, named);
-        }
+        Map<String, UnitContents.Content> contents = unitContents.of(self, named);
         for (String name : named) {
             if (!contents.containsKey(name)) {
                 wrong.accept(new Refusal(name.trim(), "capture.unknown-unit"));
@@ -187,23 +151,8 @@ public class SelectionResolver {
         return shares;
     }
 
-    private Map<String, Content> contents(OrganisationId self, Collection<String> named) {
-        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
-        return databases.of(self, session -> {
-            Map<String, Content> contents = new LinkedHashMap<>();
-            PackedGoods packed = new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX));
-            for (String name : named) {
-                labels.unit(session, name)
-                        .filter(unit -> packed.isKnownTo(unit, own))
-                        .ifPresent(
-                                unit -> contents.put(name, new Content(unit, packed.refs(unit), packed.count(unit))));
-            }
-            return contents;
-        });
-    }
-
     /** All goods in one unit are of one brand. */
-    private BrandShare share(OrganisationId self, Content content, List<IssuedItem> batches) {
+    private BrandShare share(OrganisationId self, UnitContents.Content content, List<IssuedItem> batches) {
         OrganisationId brand = batches.get(0).brand();
         return new BrandShare(
                 party(self, brand),

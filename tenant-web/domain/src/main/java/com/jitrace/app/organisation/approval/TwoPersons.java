@@ -1,24 +1,20 @@
 package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.hibernate.Session;
 
@@ -55,30 +51,17 @@ public class TwoPersons {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
-    private final Databases databases;
-    private final CurrentUser user;
+    private final UnitOfWork unitOfWork;
     private final Instance<Decidable> decidables;
-    private final Clock clock;
-    private final RandomGenerator chance;
+    private final Events events;
+    private final Sponsors sponsors;
 
     @Inject
-    private Events events;
-
-    @Inject
-    private Sponsors sponsors;
-
-    @Inject
-    TwoPersons(
-            Databases databases,
-            CurrentUser user,
-            @Any Instance<Decidable> decidables,
-            Clock clock,
-            RandomGenerator chance) {
-        this.databases = databases;
-        this.user = user;
+    TwoPersons(UnitOfWork unitOfWork, @Any Instance<Decidable> decidables, Events events, Sponsors sponsors) {
+        this.unitOfWork = unitOfWork;
         this.decidables = decidables;
-        this.clock = clock;
-        this.chance = chance;
+        this.events = events;
+        this.sponsors = sponsors;
     }
 
     /** Stores a request of the signed-in user, in the caller's transaction on the organisation's database. */
@@ -88,7 +71,7 @@ public class TwoPersons {
             Caller.requireRecentFactor();
         }
         ApprovalRequest request =
-                new ApprovalRequest(OrganisationId.random(chance).value(), user.required(), question, clock.millis());
+                new ApprovalRequest(unitOfWork.newId(), unitOfWork.user(), question, unitOfWork.now());
         session.persist(request);
         publish(session, request);
         return request;
@@ -96,7 +79,7 @@ public class TwoPersons {
 
     /** Approves (and executes) or declines a request of the signed-in user's organisation. */
     public Decision decide(String id, boolean approve) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
@@ -106,7 +89,7 @@ public class TwoPersons {
         if (tooClose.isPresent()) {
             return new Hindered("approvals.sponsored", tooClose.get().askedByName());
         }
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             // The lock comes before any other read, so that the second of two simultaneous decisions sees the first
             // one.
             ApprovalRequest request = session.find(ApprovalRequest.class, id, LockModeType.PESSIMISTIC_WRITE);
@@ -126,7 +109,7 @@ public class TwoPersons {
             return new OwnRequest();
         }
         if (!approve) {
-            request.decided(who, ApprovalRequest.State.DECLINED, "", clock.millis());
+            request.decided(who, ApprovalRequest.State.DECLINED, "", unitOfWork.now());
             publish(session, request);
             return new Decided(request);
         }
@@ -138,7 +121,7 @@ public class TwoPersons {
             return new Hindered(hindered.code(), hindered.argument());
         }
         request.decided(
-                who, ApprovalRequest.State.APPROVED, ((Decidable.Executed) execution).reference(), clock.millis());
+                who, ApprovalRequest.State.APPROVED, ((Decidable.Executed) execution).reference(), unitOfWork.now());
         publish(session, request);
         return new Decided(request);
     }
@@ -166,9 +149,9 @@ public class TwoPersons {
         Role.AUDITOR
     })
     public List<ApprovalRequest> all() {
-        SignedIn who = user.required();
-        return databases
-                .of(
+        SignedIn who = unitOfWork.user();
+        return unitOfWork
+                .inDatabaseOf(
                         who.organisation(),
                         session -> session.createQuery(
                                         "from ApprovalRequest r order by r.askedAt desc, r.id", ApprovalRequest.class)
@@ -190,10 +173,10 @@ public class TwoPersons {
         Role.AUDITOR
     })
     public Optional<ApprovalRequest> find(String id) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         return ID.matcher(id).matches()
-                ? databases
-                        .of(who.organisation(), session -> Optional.ofNullable(session.find(ApprovalRequest.class, id)))
+                ? unitOfWork
+                        .inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(ApprovalRequest.class, id)))
                         .filter(request -> request.isAskedBy(who) || isForRole(request, who))
                 : Optional.empty();
     }
@@ -209,8 +192,8 @@ public class TwoPersons {
         Role.AUDITOR
     })
     public List<ApprovalRequest> waitingFor(SignedIn who) {
-        return databases
-                .of(
+        return unitOfWork
+                .inDatabaseOf(
                         who.organisation(),
                         session -> session.createQuery(
                                         "from ApprovalRequest r where r.state = :waiting order by r.askedAt, r.id",

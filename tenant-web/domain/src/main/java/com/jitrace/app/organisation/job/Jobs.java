@@ -1,21 +1,17 @@
 package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.hibernate.Session;
 
@@ -44,39 +40,30 @@ public class Jobs {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
-    private final Databases databases;
-    private final CurrentUser user;
+    private final UnitOfWork unitOfWork;
     private final JobQueue queue;
     private final JobFolder folder;
     private final JobHandlers works;
+    private final SecurityLog log;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    private SecurityLog log;
-
-    @Inject
-    Jobs(Databases databases, CurrentUser user, JobQueue queue, JobFolder folder, JobHandlers works) {
-        this.databases = databases;
-        this.user = user;
+    Jobs(UnitOfWork unitOfWork, JobQueue queue, JobFolder folder, JobHandlers works, SecurityLog log) {
+        this.unitOfWork = unitOfWork;
         this.queue = queue;
         this.folder = folder;
         this.works = works;
+        this.log = log;
     }
 
     /** Adds a job in the caller's transaction on the organisation's database; it starts after the commit. */
     public Job start(Session session, JobRequest order) {
-        return startFor(session, user.required(), order);
+        return startFor(session, unitOfWork.user(), order);
     }
 
     /** The same in the name of a user of the organisation in whose database the session works; the caller has checked the permission. */
     public Job startFor(Session session, SignedIn who, JobRequest order) {
         works.of(order.kind());
-        Job job = new Job(OrganisationId.random(chance).value(), who, order, clock.millis());
+        Job job = new Job(unitOfWork.newId(), who, order, unitOfWork.now());
         session.persist(job);
         queue.afterCommit(who.organisation());
         return job;
@@ -93,9 +80,7 @@ public class Jobs {
         Role.AUDITOR
     })
     public List<Job> newest() {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery("from Job j order by j.createdAt desc, j.id", Job.class)
+        return unitOfWork.inOwnDatabase(session -> session.createQuery("from Job j order by j.createdAt desc, j.id", Job.class)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }
@@ -111,8 +96,7 @@ public class Jobs {
     })
     public Optional<Job> find(String id) {
         return ID.matcher(id).matches()
-                ? databases.of(
-                        user.required().organisation(), session -> Optional.ofNullable(session.find(Job.class, id)))
+                ? unitOfWork.inOwnDatabase(session -> Optional.ofNullable(session.find(Job.class, id)))
                 : Optional.empty();
     }
 
@@ -123,11 +107,11 @@ public class Jobs {
     }
 
     public Cancelling cancel(String id) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             Job job = session.find(Job.class, id, LockModeType.PESSIMISTIC_WRITE);
             if (job == null) {
                 return new NotFound();
@@ -147,7 +131,7 @@ public class Jobs {
             job.askToCancel();
             return new Stopping();
         }
-        job.cancelled(clock.millis());
+        job.cancelled(unitOfWork.now());
         works.of(job.kind()).givenUp(session, job.parameters());
         return new Cancelled();
     }
@@ -169,7 +153,7 @@ public class Jobs {
         Optional<Readable> found = find(id).flatMap(this::readable)
                 .filter(readable -> !readable.result().secret());
         found.ifPresent(readable -> log.record(
-                user.required(), SecurityEvent.Kind.EXPORT, readable.result().name()));
+                unitOfWork.user(), SecurityEvent.Kind.EXPORT, readable.result().name()));
         return found;
     }
 
@@ -183,7 +167,7 @@ public class Jobs {
     private Optional<Readable> readable(Job job) {
         String name = job.resultFile();
         return job.result()
-                .filter(result -> name != null && result.until() > clock.millis())
-                .map(result -> new Readable(result, folder.file(user.required().organisation(), String.valueOf(name))));
+                .filter(result -> name != null && result.until() > unitOfWork.now())
+                .map(result -> new Readable(result, folder.file(unitOfWork.user().organisation(), String.valueOf(name))));
     }
 }

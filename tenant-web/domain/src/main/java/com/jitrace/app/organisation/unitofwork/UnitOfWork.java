@@ -4,12 +4,12 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /**
@@ -21,14 +21,14 @@ public class UnitOfWork {
     private final Databases databases;
     private final CurrentUser currentUser;
     private final Clock clock;
-    private final RandomGenerator random;
+    private final Ids ids;
 
     @Inject
-    UnitOfWork(Databases databases, CurrentUser currentUser, Clock clock, RandomGenerator random) {
+    UnitOfWork(Databases databases, CurrentUser currentUser, Clock clock, Ids ids) {
         this.databases = databases;
         this.currentUser = currentUser;
         this.clock = clock;
-        this.random = random;
+        this.ids = ids;
     }
 
     /** The signed-in user; throws {@link NotAllowed} when there is none. */
@@ -43,7 +43,7 @@ public class UnitOfWork {
 
     /** An id for a new row: 32 random hex digits. */
     public String newId() {
-        return OrganisationId.random(random).value();
+        return ids.next();
     }
 
     /** Runs the work in the database of the signed-in user's organisation; throws {@link NotAllowed} when no one is signed in. */

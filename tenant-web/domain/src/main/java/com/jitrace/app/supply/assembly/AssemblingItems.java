@@ -8,12 +8,11 @@ import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -21,7 +20,6 @@ import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,27 +61,24 @@ public class AssemblingItems {
         }
     }
 
-    @Inject
-    private Catalogue catalogue;
-
-    @Inject
-    private LotPicker picker;
-
-    @Inject
-    private Organisations organisations;
-
-    @Inject
-    private Clock clock;
-
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final AssemblyRecorder building;
-    private final CurrentUser user;
+    private final Catalogue catalogue;
+    private final LotPicker picker;
+    private final Organisations organisations;
 
     @Inject
-    AssemblingItems(Databases databases, AssemblyRecorder building, CurrentUser user) {
-        this.databases = databases;
+    AssemblingItems(
+            UnitOfWork unitOfWork,
+            AssemblyRecorder building,
+            Catalogue catalogue,
+            LotPicker picker,
+            Organisations organisations) {
+        this.unitOfWork = unitOfWork;
         this.building = building;
-        this.user = user;
+        this.catalogue = catalogue;
+        this.picker = picker;
+        this.organisations = organisations;
     }
 
     /** Compares the scanned parts with the bill of material; writes nothing. */
@@ -96,9 +91,9 @@ public class AssemblingItems {
     }
 
     private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Party, LotPicker.Picked> pick) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         return (scanned.counted().isEmpty() ? Optional.<Party>empty() : organisations.findParty(self, self))
-                .map(brand -> databases.of(self, session -> pick.apply(session, brand)))
+                .map(brand -> unitOfWork.inDatabaseOf(self, session -> pick.apply(session, brand)))
                 .orElseGet(() -> new LotPicker.Picked(scanned, Set.of(), List.of()));
     }
 
@@ -112,7 +107,7 @@ public class AssemblingItems {
     private AsBuilt compare(AssemblySnapshot bench, LotPicker.Picked picked, boolean whole) {
         return bench.item()
                 .filter(item -> (item.held() && !item.state().status().equals(ItemState.SOLD))
-                        || item.brand().equals(user.required().organisation()))
+                        || item.brand().equals(unitOfWork.user().organisation()))
                 .map(item -> {
                     Bill bill = bill(item);
                     List<Refusal> byCode = bill.lines().stream()
@@ -132,12 +127,12 @@ public class AssemblingItems {
     /** A brand's own item is recorded as made with its first parts. */
     private boolean isMadeNow(AssemblySnapshot.Piece item) {
         return item.state().status().equals(ItemState.ISSUED)
-                && item.brand().equals(user.required().organisation());
+                && item.brand().equals(unitOfWork.user().organisation());
     }
 
     /** Parts and lots that this organisation holds back because of their quality. */
     private List<Refusal> heldBack(AssemblySnapshot bench) {
-        return databases.of(user.required().organisation(), session -> {
+        return unitOfWork.inOwnDatabase(session -> {
             Holds holds = new Holds(session);
             List<Refusal> held = new ArrayList<>();
             bench.parts().stream()
@@ -153,8 +148,8 @@ public class AssemblingItems {
 
     /** The bill comes from the brand's database, also when another organisation builds the product. */
     private Bill bill(AssemblySnapshot.Piece item) {
-        return databases
-                .of(item.brand(), session -> new Bills(session).of(item.productId()))
+        return unitOfWork
+                .inDatabaseOf(item.brand(), session -> new Bills(session).of(item.productId()))
                 .orElse(new Bill(item.productId(), 0, List.of()));
     }
 
@@ -221,7 +216,7 @@ public class AssemblingItems {
     }
 
     private Consumer<Session> step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
-        BenchStep step = new BenchStep(kind, words.strip(), user.required().displayName(), clock.millis());
+        BenchStep step = new BenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
         return session -> items.forEach(item -> step.keep(session, item));
     }
 
@@ -249,9 +244,7 @@ public class AssemblingItems {
         if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
             return refused(new Refusal(label, "capture.lot-form"));
         }
-        boolean own = databases.of(
-                user.required().organisation(),
-                session -> catalogue.find(session, product).isPresent());
+        boolean own = unitOfWork.inOwnDatabase(session -> catalogue.find(session, product).isPresent());
         if (!own) {
             return refused(new Refusal(product, "assembly.bill-product"));
         }

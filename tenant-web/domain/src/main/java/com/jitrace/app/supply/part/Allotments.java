@@ -1,6 +1,12 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -11,10 +17,16 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class Allotments {
     private final QuotaReservation reserving;
+    private final Catalogue catalogue;
+    private final Partners partners;
+    private final ReadModel model;
 
     @Inject
-    Allotments(QuotaReservation reserving) {
+    Allotments(QuotaReservation reserving, Catalogue catalogue, Partners partners, ReadModel model) {
         this.reserving = reserving;
+        this.catalogue = catalogue;
+        this.partners = partners;
+        this.model = model;
     }
 
     List<Allotment> all(Session session) {
@@ -46,5 +58,39 @@ public class Allotments {
     long drawn(Session session, Allotment allotment) {
         return reserving.held(
                 session, draws(session, allotment).stream().map(Draw::ref).toList());
+    }
+
+    /** Keeps other transactions from drawing or allotting codes until this one ends; it must be the transaction's first read. */
+    void lock(Session session) {
+        reserving.alone(session);
+    }
+
+    Allotting.Row row(Session session, Allotment allotment) {
+        return new Allotting.Row(
+                allotment.partyId(),
+                partners.name(session, allotment.partyId()).orElse(""),
+                allotment.productId(),
+                catalogue
+                        .find(session, allotment.productId())
+                        .map(Product::name)
+                        .orElse(""),
+                allotment.granted(),
+                drawn(session, allotment));
+    }
+
+    Supplying.Drawn batch(Session session, Party party, Allotment allotment, Draw draw) {
+        CodeBatch batch = session.find(CodeBatch.class, draw.ref());
+        return new Supplying.Drawn(
+                party.id(),
+                draw.ref(),
+                allotment.productId(),
+                catalogue
+                        .find(session, allotment.productId())
+                        .map(Product::name)
+                        .orElse(""),
+                draw.count(),
+                model.batch(session, draw.ref()).isPresent(),
+                batch == null || batch.state() == CodeBatch.State.GIVEN_UP,
+                draw.fetched());
     }
 }

@@ -1,8 +1,5 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -33,30 +30,19 @@ public class Allotting {
     /** An allotment for the manufacturer's list. */
     public record Row(String party, String supplier, String product, String part, long granted, long drawn) {}
 
-    @Inject
-    private Mandates mandates;
-
-    @Inject
-    private Partners partners;
-
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
-    private final QuotaReservation reserving;
     private final Events events;
     private final Allotments allotments;
+    private final Mandates mandates;
+    private final Partners partners;
 
     @Inject
-    Allotting(
-            UnitOfWork unitOfWork,
-            Catalogue catalogue,
-            QuotaReservation reserving,
-            Events events,
-            Allotments allotments) {
+    Allotting(UnitOfWork unitOfWork, Events events, Allotments allotments, Mandates mandates, Partners partners) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
-        this.reserving = reserving;
         this.events = events;
         this.allotments = allotments;
+        this.mandates = mandates;
+        this.partners = partners;
     }
 
     /** Sets how many codes the supplier may draw in total; fewer than it has drawn already are refused. */
@@ -66,7 +52,7 @@ public class Allotting {
         }
         SignedIn who = unitOfWork.user();
         return unitOfWork.inOwnDatabase(session -> {
-            reserving.alone(session);
+            allotments.lock(session);
             Outcome outcome = grant(session, who, new Wish(party, product, codes));
             if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
                 events.publish(session, new CodesGranted(unitOfWork.newId(), party, product, codes));
@@ -103,20 +89,7 @@ public class Allotting {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Row> all() {
         return unitOfWork.inOwnDatabase(session -> allotments.all(session).stream()
-                .map(allotment -> row(session, allotment))
+                .map(allotment -> allotments.row(session, allotment))
                 .toList());
-    }
-
-    private Row row(Session session, Allotment allotment) {
-        return new Row(
-                allotment.partyId(),
-                partners.name(session, allotment.partyId()).orElse(""),
-                allotment.productId(),
-                catalogue
-                        .find(session, allotment.productId())
-                        .map(Product::name)
-                        .orElse(""),
-                allotment.granted(),
-                allotments.drawn(session, allotment));
     }
 }

@@ -1,8 +1,6 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -10,7 +8,6 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -60,27 +57,24 @@ public class Supplying {
             boolean givenUp,
             int fetched) {}
 
-    @Inject
-    private Mandates mandates;
-
     private final UnitOfWork unitOfWork;
     private final Catalogue catalogue;
-    private final ReadModel model;
     private final Organisations organisations;
     private final Allotments allotments;
+    private final Mandates mandates;
 
     @Inject
     Supplying(
             UnitOfWork unitOfWork,
             Catalogue catalogue,
-            ReadModel model,
             Organisations organisations,
-            Allotments allotments) {
+            Allotments allotments,
+            Mandates mandates) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
-        this.model = model;
         this.organisations = organisations;
         this.allotments = allotments;
+        this.mandates = mandates;
     }
 
     /** Every part number for which the signed-in supplier has an allotment. */
@@ -116,26 +110,10 @@ public class Supplying {
                                 party.tenant(),
                                 session -> allotments.of(session, party.id()).stream()
                                         .flatMap(allotment -> allotments.draws(session, allotment).stream()
-                                                .map(draw -> drawn(session, party, allotment, draw)))
+                                                .map(draw -> allotments.batch(session, party, allotment, draw)))
                                         .toList())
                         .stream())
                 .toList();
-    }
-
-    private Drawn drawn(Session session, Party party, Allotment allotment, Draw draw) {
-        CodeBatch batch = session.find(CodeBatch.class, draw.ref());
-        return new Drawn(
-                party.id(),
-                draw.ref(),
-                allotment.productId(),
-                catalogue
-                        .find(session, allotment.productId())
-                        .map(Product::name)
-                        .orElse(""),
-                draw.count(),
-                model.batch(session, draw.ref()).isPresent(),
-                batch == null || batch.state() == CodeBatch.State.GIVEN_UP,
-                draw.fetched());
     }
 
     /** The parties as which the signed-in organisation works for manufacturers. */

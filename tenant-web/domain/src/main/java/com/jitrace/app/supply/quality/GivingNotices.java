@@ -1,25 +1,22 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.projection.BatchOwners;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -41,34 +38,24 @@ public class GivingNotices {
     /** @param code key of the text that says what to do */
     public record NotGiven(String code, String argument) implements Outcome {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final BatchOwners references;
+    private final BatchOwners batchOwners;
     private final NamedGoodsFinder named;
-    private final CurrentUser user;
+    private final Events events;
 
     @Inject
-    private Events events;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
     GivingNotices(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
-            BatchOwners references,
+            BatchOwners batchOwners,
             NamedGoodsFinder named,
-            CurrentUser user) {
-        this.databases = databases;
+            Events events) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.references = references;
+        this.batchOwners = batchOwners;
         this.named = named;
-        this.user = user;
+        this.events = events;
     }
 
     /**
@@ -80,7 +67,7 @@ public class GivingNotices {
         if (about.isEmpty() || about.length() > ABOUT_CHARACTERS_MAX) {
             return new NotGiven("quality.unknown", "");
         }
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         List<Party> customers = who.has(Role.SUPPLIER) ? customers(who.organisation()) : List.of();
         if (who.has(Role.SUPPLIER) && customers.isEmpty()) {
             return new NotGiven("quality.unknown", "");
@@ -99,9 +86,9 @@ public class GivingNotices {
         if (!customers.isEmpty() && shares.isEmpty()) {
             return new NotGiven("quality.unknown", "");
         }
-        String id = databases.of(who.organisation(), session -> {
+        String id = unitOfWork.inDatabaseOf(who.organisation(), session -> {
             QualityNotice notice =
-                    new QualityNotice(newId(), about, found.goods().lot(), finding, who.displayName(), clock.millis());
+                    new QualityNotice(unitOfWork.newId(), about, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
             return customers.isEmpty()
                     ? keepOwn(session, notice, found.goods())
                     : keepGiven(session, notice.given(), shares, customers);
@@ -130,7 +117,7 @@ public class GivingNotices {
                     .findFirst()
                     .orElseThrow()
                     .id();
-            NoticeDelivery one = new NoticeDelivery(newId(), notice.id(), share.getKey(), party);
+            NoticeDelivery one = new NoticeDelivery(unitOfWork.newId(), notice.id(), share.getKey(), party);
             session.persist(one);
             events.publish(
                     session, new NoticeGiven(one.id(), notice.id(), one.tenant().value()));
@@ -145,7 +132,7 @@ public class GivingNotices {
         Set<OrganisationId> tenants = customers.stream().map(Party::tenant).collect(Collectors.toSet());
         Map<OrganisationId, List<Origin.Stretch>> shares = new LinkedHashMap<>();
         for (Origin.Stretch some : goods.items()) {
-            references
+            batchOwners
                     .owner(some.ref())
                     .filter(tenants::contains)
                     .ifPresent(tenant -> shares.computeIfAbsent(tenant, t -> new ArrayList<>())
@@ -158,9 +145,5 @@ public class GivingNotices {
         return organisations.parties(self).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .toList();
-    }
-
-    private String newId() {
-        return OrganisationId.random(chance).value();
     }
 }

@@ -4,14 +4,13 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -55,11 +54,10 @@ public class Recalling {
     static final String SCOPE = "scope";
     static final String NOTICE = "notice";
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final ReadModel model;
     private final TwoPersons persons;
-    private final CurrentUser user;
     private final RecallSubjects subjects;
     private final Lots lots;
     private final UnitLabels units;
@@ -67,20 +65,18 @@ public class Recalling {
 
     @Inject
     Recalling(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
             ReadModel model,
             TwoPersons persons,
-            CurrentUser user,
             RecallSubjects subjects,
             Lots lots,
             UnitLabels units,
             Documents documents) {
-        this.databases = databases;
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.model = model;
         this.persons = persons;
-        this.user = user;
         this.subjects = subjects;
         this.lots = lots;
         this.units = units;
@@ -89,7 +85,7 @@ public class Recalling {
 
     /** The effect that a recall with this scope would have now; empty when this brand has no such goods on the chain. */
     public Optional<Effect> simulate(Scope scope) {
-        return databases.of(user.required().organisation(), session -> new AffectedItems(model, session).of(scope));
+        return unitOfWork.inOwnDatabase(session -> new AffectedItems(model, session).of(scope));
     }
 
     /**
@@ -97,7 +93,7 @@ public class Recalling {
      */
     public Optional<Scope> named(String lotOrUnit) {
         String tidy = lotOrUnit.trim();
-        return databases.of(user.required().organisation(), session -> {
+        return unitOfWork.inOwnDatabase(session -> {
             List<ProductionLot> found = lots.labelled(session, tidy);
             return found.size() == 1
                     ? Optional.<Scope>of(new Scope.OfLot(found.get(0).id()))
@@ -119,9 +115,9 @@ public class Recalling {
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
     Together askTogether(List<Scope> scopes, RecallNotice notice, RecallingContents.Occasion occasion) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             Optional<String> refused = occasion.refuse(session);
             if (refused.isPresent()) {
                 return new NotAsked(refused.get());
@@ -157,9 +153,9 @@ public class Recalling {
     }
 
     private Asking ask(String kind, Scope scope, java.util.function.Function<Session, CanonicalJson> words) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             Optional<Effect> effect = new AffectedItems(model, session).of(scope);
             if (effect.isEmpty()) {
                 return new NotAsked("recall.unknown-goods");
@@ -193,9 +189,7 @@ public class Recalling {
 
     /** The brand's recalls, newest first. */
     public List<Published> published() {
-        return databases.of(
-                user.required().organisation(),
-                session -> session
+        return unitOfWork.inOwnDatabase(session -> session
                         .createQuery("from RecallFlag r order by r.id.leafIndex desc, r.id.part", RecallFlag.class)
                         .list()
                         .stream()

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -40,22 +39,20 @@ public class ClearingGates {
     /** @param code key of the text that says why */
     public record NotCleared(String code) implements Outcome {}
 
-    @Inject
-    private DecisionLog register;
-
     private final UnitOfWork unitOfWork;
     private final ReadModel model;
-    private final UnitLabels labels;
     private final FactFinding finding;
     private final UnitFinding units;
+    private final DecisionLog register;
 
     @Inject
-    ClearingGates(UnitOfWork unitOfWork, ReadModel model, UnitLabels labels, FactFinding finding, UnitFinding units) {
+    ClearingGates(
+            UnitOfWork unitOfWork, ReadModel model, FactFinding finding, UnitFinding units, DecisionLog register) {
         this.unitOfWork = unitOfWork;
         this.model = model;
-        this.labels = labels;
         this.finding = finding;
         this.units = units;
+        this.register = register;
     }
 
     /**
@@ -196,7 +193,7 @@ public class ClearingGates {
     private String name(Session session, GateArrival arrival) {
         return switch (arrival) {
             case PartItem item -> item.ref() + "/" + item.index();
-            case PartUnit unit -> labels.sscc(session, unit.id()).orElse(unit.id());
+            case PartUnit unit -> units.label(session, unit.id());
         };
     }
 

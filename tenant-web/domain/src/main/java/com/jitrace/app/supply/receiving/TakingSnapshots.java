@@ -1,37 +1,17 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.GateDecision;
-import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.Reason;
-import com.jitrace.app.supply.gate.Expectation;
-import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.signing.SecretKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -64,26 +44,17 @@ public class TakingSnapshots {
      */
     public record Snapshot(String content, String key, String signature) {}
 
-    @Inject
-    private ReadModel model;
-
-    @Inject
-    private Keyring keyring;
-
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
-    private final UnitLabels labels;
-    private final CodeLookup codeLookup;
     private final FactFinding finding;
+    private final Keyring keyring;
+    private final SnapshotContents contents;
 
     @Inject
-    TakingSnapshots(
-            UnitOfWork unitOfWork, Catalogue catalogue, UnitLabels labels, CodeLookup codeLookup, FactFinding finding) {
+    TakingSnapshots(UnitOfWork unitOfWork, FactFinding finding, Keyring keyring, SnapshotContents contents) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
-        this.labels = labels;
-        this.codeLookup = codeLookup;
         this.finding = finding;
+        this.keyring = keyring;
+        this.contents = contents;
     }
 
     /** A snapshot of the present state; empty when the organisation has no such open gate. */
@@ -94,7 +65,7 @@ public class TakingSnapshots {
                 self.organisation(),
                 session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
                         .filter(found -> !found.isClosed())
-                        .map(found -> signed(session, self, content(session, self, found, form))));
+                        .map(found -> signed(session, self, contents.of(session, self, found, form, unitOfWork.now(), unitOfWork.newId()))));
     }
 
     /** The key that signs this organisation's snapshots, 64 hex digits; "" when it is no brand. */
@@ -119,92 +90,5 @@ public class TakingSnapshots {
                 .sign(SnapshotBytes.signed(json));
         HexFormat hex = HexFormat.of();
         return new Snapshot(json.toString(), hex.formatHex(key.publicKey()), hex.formatHex(signature));
-    }
-
-    private CanonicalJson content(Session session, OwnParties self, ReceivingGate gate, Form form) {
-        session.setDefaultReadOnly(true);
-        long now = unitOfWork.now();
-        long height = finding.height(session);
-        String salt = unitOfWork.newId();
-        Expectation expected = new GateParts(session).expectation(gate.id());
-        Incoming incoming =
-                incoming(session, self, expected, form == Form.COMPACT ? COMPACT_ARRIVALS_MAX : ARRIVALS_MAX);
-        List<KnownPart> parts =
-                new GateMemory(session).complete(finding.certified(session, self, incoming.runs()), height);
-        GateSample sample = new GateSample(session, gate);
-        List<SnapshotBytes.Arrival> arrivals = new ArrayList<>();
-        parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
-            String product = some.getFirst().item().product();
-            String name = catalogue.find(session, product).map(Product::name).orElse("");
-            // a device of the listed form has no list of what to measure afterwards
-            boolean measured = form == Form.LISTED && sample.isMeasured(product);
-            List<Code> codes = codeLookup.codes(
-                    session,
-                    self.organisation(),
-                    ref,
-                    some.stream().mapToInt(part -> part.item().index()));
-            for (int i = 0; i < codes.size(); i++) {
-                KnownPart part = some.get(i);
-                boolean waits = measured || part.standing().state() == PartState.MEASURE;
-                arrivals.add(new SnapshotBytes.Arrival(
-                        SnapshotBytes.codeHash(salt, codes.get(i).value()),
-                        name,
-                        waits
-                                ? part.decision(expected).and(List.of(Reason.ACCEPTED_OFFLINE))
-                                : part.decision(expected)));
-            }
-        });
-        if (form == Form.COMPACT && incoming.all()) {
-            arrivals.addAll(units(parts, sample, expected, salt));
-        }
-        SnapshotBytes.Content content =
-                new SnapshotBytes.Content(gate.id(), now, now + VALID_MILLIS, salt, arrivals, incoming.all());
-        return form == Form.COMPACT ? SnapshotBytes.compact(content) : SnapshotBytes.json(content);
-    }
-
-    /** The outermost units that have an SSCC. */
-    private List<SnapshotBytes.Arrival> units(
-            List<KnownPart> parts, GateSample sample, Expectation expected, String salt) {
-        List<SnapshotBytes.Arrival> units = new ArrayList<>();
-        parts.stream()
-                .filter(part -> !part.unit().isEmpty())
-                .collect(Collectors.groupingBy(KnownPart::unit))
-                .forEach((unit, inside) -> {
-                    GateDecision decision = GateDecision.because(inside.stream()
-                                    .flatMap(part -> part.ownReasons(expected).stream())
-                                    .toList())
-                            .and(sample.missing(inside) > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of());
-                    labels.sscc(sample.session(), unit)
-                            .ifPresent(sscc -> units.add(
-                                    new SnapshotBytes.Arrival(SnapshotBytes.codeHash(salt, sscc), "", decision)));
-                });
-        return units;
-    }
-
-    private record Incoming(Map<String, List<Run>> runs, boolean all) {}
-
-    /** What is on its way to the organisation; this gate's part numbers come first. */
-    private Incoming incoming(Session session, OwnParties self, Expectation expected, int partsMax) {
-        List<ItemRun> rows = new ArrayList<>(
-                model.held(session, List.of(self.brandParty()), ReadModel.Side.INCOMING, 0, partsMax + 1));
-        Set<String> here = rows.stream()
-                .map(ItemRun::ref)
-                .distinct()
-                .filter(ref -> model.batch(session, ref)
-                        .filter(batch -> expected.products().contains(batch.productId()))
-                        .isPresent())
-                .collect(Collectors.toSet());
-        rows.sort(Comparator.comparing(row -> !here.contains(row.ref())));
-        Map<String, List<Run>> runs = new TreeMap<>();
-        long room = partsMax;
-        for (ItemRun row : rows) {
-            Run run = row.run();
-            if (room > 0) {
-                runs.computeIfAbsent(row.ref(), ref -> new ArrayList<>())
-                        .add(new Run(run.first(), (int) Math.min(run.last(), run.first() + room - 1), run.state()));
-            }
-            room -= run.count();
-        }
-        return new Incoming(runs, room >= 0);
     }
 }

@@ -42,6 +42,11 @@ class UnitFinding {
         return Sscc.read(ScannedText.label(seen)).isPresent();
     }
 
+    /** The SSCC of a unit, or its id when it has none. */
+    String label(Session session, String id) {
+        return labels.sscc(session, id).orElse(id);
+    }
+
     /** The unit with this id as it stands now. */
     Optional<KnownUnit> now(Session session, OwnParties self, String id) {
         long height = finding.height(session);

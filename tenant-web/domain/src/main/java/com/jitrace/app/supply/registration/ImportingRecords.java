@@ -6,15 +6,14 @@ import com.jitrace.app.goods.outcome.UncoveredRegion;
 import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.registration.RecordFault.Kind;
 import com.jitrace.app.table.ColumnReading;
@@ -28,12 +27,10 @@ import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /**
@@ -105,39 +102,29 @@ public class ImportingRecords {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Commissioning commissioning;
     private final Assignments assignments;
     private final WritingRecords writing;
-    private final CurrentUser user;
+    private final Jobs jobs;
 
     @Inject
-    private Jobs jobs;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
     ImportingRecords(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Commissioning commissioning,
             Assignments assignments,
             WritingRecords writing,
-            CurrentUser user) {
-        this.databases = databases;
+            Jobs jobs) {
+        this.unitOfWork = unitOfWork;
         this.commissioning = commissioning;
         this.assignments = assignments;
         this.writing = writing;
-        this.user = user;
+        this.jobs = jobs;
     }
 
     /** Reads a file: CSV or a workbook (XLSX). */
     public Outcome read(byte[] bytes) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         return TableSlots.SLOTS.work(() -> read(who, bytes));
     }
 
@@ -156,13 +143,13 @@ public class ImportingRecords {
             return new NotTaken("part.file-codes");
         }
         PartImport fresh = new PartImport(
-                OrganisationId.random(chance).value(),
+                unitOfWork.newId(),
                 first.get().productId(),
                 Hash.over(bytes).hex(),
                 file,
                 who.accountId(),
-                clock.millis());
-        databases.of(who.organisation(), session -> {
+                unitOfWork.now());
+        unitOfWork.inDatabaseOf(who.organisation(), session -> {
             session.persist(fresh);
             return true;
         });
@@ -171,7 +158,7 @@ public class ImportingRecords {
 
     /** The state of an import of this organisation. Imports of others give the same answer as ids that do not exist. */
     public Outcome look(String id) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         return TableSlots.SLOTS.work(() -> find(who, id)
                 .<Outcome>map(row -> row.isCommitted() ? receipt(row) : dryRun(who, row))
                 .orElseGet(() -> new NotTaken("movements.unknown")));
@@ -179,8 +166,8 @@ public class ImportingRecords {
 
     /** Corrects a file that is not committed; returns why that is refused. */
     public Optional<Sentence> correct(String id, Corrections corrections) {
-        OrganisationId own = user.required().organisation();
-        return TableSlots.SLOTS.work(() -> databases.of(own, session -> {
+        OrganisationId own = unitOfWork.user().organisation();
+        return TableSlots.SLOTS.work(() -> unitOfWork.inDatabaseOf(own, session -> {
             PartImport row = session.find(PartImport.class, Sql.ascii(id), LockModeType.PESSIMISTIC_WRITE);
             if (row == null || row.isCommitted()) {
                 return Optional.of(Sentence.of("movements.unknown"));
@@ -196,7 +183,7 @@ public class ImportingRecords {
 
     /** Starts the job for the file. One fault prevents it, unless rows with faults are to be left out. */
     public Outcome commit(String id, Wish wish) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         return TableSlots.SLOTS.work(() -> commit(who, id, wish));
     }
 
@@ -210,7 +197,7 @@ public class ImportingRecords {
                 result.faults().stream().anyMatch(fault -> !fault.kind().isDeviation() || !wish.withDeviations());
         boolean nothing = result.good().stream().noneMatch(wish::takes);
         Optional<Assignment> assignment = assignment(who.organisation(), found.get());
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             writing.alone(session);
             PartImport row = session.find(PartImport.class, id, LockModeType.PESSIMISTIC_WRITE);
             Optional<PartImport> earlier = earlier(session, row.commitKeyToBe());
@@ -273,7 +260,7 @@ public class ImportingRecords {
         List<PartRecord> records =
                 result.good().stream().map(CheckingFile.Good::record).toList();
         java.util.Set<WritingRecords.Span> known =
-                java.util.Set.copyOf(databases.of(who.organisation(), session -> writing.registered(session, records)));
+                java.util.Set.copyOf(unitOfWork.inDatabaseOf(who.organisation(), session -> writing.registered(session, records)));
         List<CheckingFile.Good> good = new ArrayList<>();
         List<RecordFault> faults = new ArrayList<>(result.faults());
         for (CheckingFile.Good one : result.good()) {
@@ -315,7 +302,7 @@ public class ImportingRecords {
 
     private Optional<PartImport> find(SignedIn who, String id) {
         return id.matches("[0-9a-f]{32}")
-                ? databases.of(who.organisation(), session -> Optional.ofNullable(session.find(PartImport.class, id)))
+                ? unitOfWork.inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(PartImport.class, id)))
                 : Optional.empty();
     }
 }

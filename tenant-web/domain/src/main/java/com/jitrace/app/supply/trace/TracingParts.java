@@ -5,11 +5,10 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -31,45 +30,42 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class TracingParts {
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final TraceStartResolver origins;
     private final AssemblyLinks kinship;
     private final WhereUsed spread;
-    private final CurrentUser user;
-
-    @Inject
-    private ReadModel model;
-
-    @Inject
-    private Catalogue catalogue;
-
-    @Inject
-    private CodeLookup decoding;
-
-    @Inject
-    private Lots lots;
+    private final ReadModel model;
+    private final Catalogue catalogue;
+    private final CodeLookup decoding;
+    private final Lots lots;
 
     @Inject
     TracingParts(
-            Databases databases,
+            UnitOfWork unitOfWork,
             TraceStartResolver origins,
             AssemblyLinks kinship,
             WhereUsed spread,
-            CurrentUser user) {
-        this.databases = databases;
+            ReadModel model,
+            Catalogue catalogue,
+            CodeLookup decoding,
+            Lots lots) {
+        this.unitOfWork = unitOfWork;
         this.origins = origins;
         this.kinship = kinship;
         this.spread = spread;
-        this.user = user;
+        this.model = model;
+        this.catalogue = catalogue;
+        this.decoding = decoding;
+        this.lots = lots;
     }
 
     /** The visible journey of the named item; empty when the text names several. */
     public List<ItemEvent> readWay(String typed) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         return origins.find(self, typed)
                 .filter(origin -> origin.count() == 1)
                 .map(origin -> origin.items().get(0))
-                .map(item -> databases.of(
+                .map(item -> unitOfWork.inDatabaseOf(
                         self,
                         session ->
                                 model.journey(session, item.ref(), item.span().first())))
@@ -78,30 +74,30 @@ public class TracingParts {
 
     /** What it contains; empty when this organisation knows no such goods. */
     public Optional<Trace> readBack(String typed) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         return origins.find(self, typed).map(origin -> seen(self, origin, kinship::parts));
     }
 
     /** Everything that contains it. */
     public Optional<Trace> readForward(String typed) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         return origins.find(self, typed).map(origin -> seen(self, origin, kinship::uses));
     }
 
     /** Everything that contains it, in numbers. */
     public Optional<ImpactSummary> readReach(String typed) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         return origins.find(self, typed).map(origin -> spread.reach(self, origin));
     }
 
     /** The start of a trace; empty when this organisation knows no such goods. */
     public Optional<Origin> find(String typed) {
-        return origins.find(user.required().organisation(), typed);
+        return origins.find(unitOfWork.user().organisation(), typed);
     }
 
     /** Everything that contains these goods, in numbers; the caller has checked that the organisation may see them. */
     public ImpactSummary readReach(Origin origin) {
-        return spread.reach(user.required().organisation(), origin);
+        return spread.reach(unitOfWork.user().organisation(), origin);
     }
 
     /** The named items and everything that now contains some of them, as far as this brand issued it; empty when it knows no such goods. */
@@ -113,12 +109,12 @@ public class TracingParts {
     /** The same for goods that were found before. */
     @Allowed(Role.BRAND_ADMIN)
     public List<Origin.Stretch> findAffected(Origin origin) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         WhereUsed.Items all = spread.of(self, origin).items();
         origin.items()
                 .forEach(some ->
                         all.add(some.ref(), some.span().first(), some.span().last()));
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 self,
                 session -> all.stretches().stream()
                         .filter(some -> model.batch(session, some.ref()).isPresent())
@@ -128,10 +124,10 @@ public class TracingParts {
     private Trace seen(OrganisationId self, Origin origin, Walk.Neighbours neighbours) {
         Walk walk = Walk.from(origin.items(), neighbours, Trace.NODES_MAX);
         Map<Origin.Stretch, KnownStops.Told> told =
-                databases.of(self, session -> KnownStops.read(model, session, stops(walk)));
+                unitOfWork.inDatabaseOf(self, session -> KnownStops.read(model, session, stops(walk)));
         Map<String, String> names =
                 names(told.keySet().stream().map(Origin.Stretch::ref).distinct().toList());
-        return databases.of(self, session -> {
+        return unitOfWork.inDatabaseOf(self, session -> {
             List<Node> nodes = new ArrayList<>();
             for (Walk.Step step : walk.steps()) {
                 if (step.found() instanceof Walk.Near near) {

@@ -50,7 +50,7 @@ class MakingDossiersTest {
         application.settle();
         MakingDossiers making = application.the(MakingDossiers.class);
         MakingDossiers.Outcome outcome =
-                FullSlots.holdUp(MakingDossiers.SLOTS, () -> brand.as(Role.BRAND_ADMIN, () -> making.read(ref + "/1")));
+                FullSlots.holdUp(DossierWriter.SLOTS, () -> brand.as(Role.BRAND_ADMIN, () -> making.read(ref + "/1")));
         assertThat(outcome).isInstanceOf(MakingDossiers.Made.class);
         DossierFile made = ((MakingDossiers.Made) outcome).zip();
         Path zip = folder.resolve("item.zip");

@@ -19,7 +19,7 @@ class PackingPartsTest {
         works.settle();
 
         assertThat(overlapping).isInstanceOf(PackingIntoCases.Stopped.class);
-        assertThat(works.supplier(PackingParts.class, PackingParts::cases)).hasSize(1);
+        assertThat(works.supplier(LabellingCases.class, LabellingCases::cases)).hasSize(1);
         String prefix = works.maker.gtin(0).substring(0, 8);
         assertThat(works.pack(0, 3, 2)).hasSize(3).doesNotHaveDuplicates().allMatch(sscc -> sscc.startsWith(prefix));
     }

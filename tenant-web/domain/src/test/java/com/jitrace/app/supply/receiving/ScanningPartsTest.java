@@ -16,7 +16,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.part.PackingParts;
+import com.jitrace.app.supply.part.LabellingCases;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestWorks;
@@ -196,7 +196,7 @@ class ScanningPartsTest {
         WORKS.register(30, 59, "批-7", GOOD);
         List<String> cases = WORKS.pack(30, 59, 10);
         try (PDDocument labels = Loader.loadPDF(
-                WORKS.supplier(PackingParts.class, it -> it.labels(WORKS.ref)).orElseThrow())) {
+                WORKS.supplier(LabellingCases.class, it -> it.labels(WORKS.ref)).orElseThrow())) {
             assertThat(new PDFTextStripper().getText(labels).replaceAll("\\s", ""))
                     .contains("(00)" + cases.get(1) + WORKS.ref + "41-50" + "Seal" + "LOT批-7" + "Seals");
         }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.part.DrawingCodes;
+import com.jitrace.app.supply.part.LabellingCases;
 import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.supply.registration.RegisteringParts;
@@ -40,12 +41,10 @@ public class SuppliesPage {
     private final RecordingMovements movements;
     private final MovementOutcome outcome;
     private final Shell shell;
-
-    @Inject
-    private RegisteringParts registering;
-
-    @Inject
-    private PackingParts packing;
+    private final RegisteringParts registering;
+    private final PackingParts packing;
+    private final LastPlaces places;
+    private final LabellingCases labelling;
 
     private int each = 100;
     private @Nullable Map<String, Long> cases;
@@ -56,9 +55,6 @@ public class SuppliesPage {
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
 
-    @Inject
-    private LastPlaces places;
-
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<Supplying.Drawn> drawn;
 
@@ -68,12 +64,20 @@ public class SuppliesPage {
             DrawingCodes drawing,
             RecordingMovements movements,
             MovementOutcome outcome,
-            Shell shell) {
+            Shell shell,
+            RegisteringParts registering,
+            PackingParts packing,
+            LastPlaces places,
+            LabellingCases labelling) {
         this.supplying = supplying;
         this.drawing = drawing;
         this.movements = movements;
         this.outcome = outcome;
         this.shell = shell;
+        this.registering = registering;
+        this.packing = packing;
+        this.places = places;
+        this.labelling = labelling;
     }
 
     @PostConstruct
@@ -169,13 +173,13 @@ public class SuppliesPage {
     /** The number of cases of a batch that have not arrived yet. */
     public long cases(String batch) {
         if (cases == null) {
-            cases = packing.cases().stream().collect(Collectors.groupingBy(CaseLabel::ref, Collectors.counting()));
+            cases = labelling.cases().stream().collect(Collectors.groupingBy(CaseLabel::ref, Collectors.counting()));
         }
         return cases.getOrDefault(batch, 0L);
     }
 
     public @Nullable String labels(String batch) {
-        packing.labels(batch)
+        labelling.labels(batch)
                 .ifPresentOrElse(
                         pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),
                         () -> shell.refuse(shell.say("part.no-cases")));

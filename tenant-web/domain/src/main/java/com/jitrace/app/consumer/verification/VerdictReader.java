@@ -1,0 +1,89 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Finds a code's item in its brand's database and judges it. */
+@ApplicationScoped
+class VerdictReader {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final CodeLookup codeLookup;
+    private final ItemFactsReader factsReader;
+    private final ProofDataReader proofReader;
+
+    @Inject
+    VerdictReader(
+            Databases databases,
+            Organisations organisations,
+            CodeLookup codeLookup,
+            ItemFactsReader factsReader,
+            ProofDataReader proofReader) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.codeLookup = codeLookup;
+        this.factsReader = factsReader;
+        this.proofReader = proofReader;
+    }
+
+    record Asked(Optional<String> gtin, Optional<String> region, long now, boolean toProve) {}
+
+    /** Empty when no brand issued this code, or issued it for another GTIN. */
+    Optional<ProvableVerdict> read(Code code, Asked asked) {
+        return codeLookup.issuer(code).flatMap(brand -> judge(brand, code, asked));
+    }
+
+    /** Item, facts and proof data are read in one transaction, because a transaction costs as much as five queries. */
+    private Optional<ProvableVerdict> judge(OrganisationId issuer, Code code, Asked asked) {
+        Optional<Organisation> brand = organisations.find(issuer);
+        String brandParty =
+                organisations.findParty(issuer, issuer).map(Party::id).orElse("");
+        Optional<Known> known = databases.of(
+                issuer,
+                session -> codeLookup.locate(session, issuer, code)
+                        .filter(item -> asked.gtin().isEmpty()
+                                || asked.gtin().get().equals(item.gtin().value()))
+                        .map(item -> known(session, item, brandParty, asked)));
+        return known.map(found -> new ProvableVerdict(verdict(found, brand, asked.region()), found.ground()));
+    }
+
+    private Known known(Session session, IssuedItem item, String brandParty, Asked asked) {
+        ItemFacts facts = factsReader.gather(session, item, brandParty, asked.now());
+        return new Known(
+                item,
+                facts,
+                asked.toProve() ? Optional.of(proofReader.of(session, item, facts.journey())) : Optional.empty());
+    }
+
+    private record Known(IssuedItem item, ItemFacts facts, Optional<ProofData> ground) {}
+
+    private static Verdict verdict(Known known, Optional<Organisation> brand, Optional<String> region) {
+        ItemFacts facts = known.facts();
+        VerdictRules judgement = VerdictRules.of(facts, region);
+        return new Verdict(
+                judgement.state(),
+                known.item().code().value(),
+                Optional.of(known.item()),
+                brand.map(Organisation::name).orElse(""),
+                brand.map(Organisation::domain).orElse(""),
+                facts.sheet(),
+                judgement.reasons(),
+                facts.journey(),
+                facts.inside(),
+                facts.sale(),
+                facts.recall(),
+                region.orElse(""),
+                facts.standing(),
+                facts.record());
+    }
+}

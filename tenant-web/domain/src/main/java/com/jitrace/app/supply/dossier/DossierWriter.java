@@ -1,0 +1,109 @@
+package com.jitrace.app.supply.dossier;
+
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.EntryProof;
+import com.jitrace.chain.merkle.Opening;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Proves entries to one checkpoint and writes them into a dossier, with the records and documents that they name. */
+@ApplicationScoped
+class DossierWriter {
+    /** Dossiers that are written at the same time; their documents are read one after the other. */
+    private static final int AT_ONCE_MAX = 1;
+
+    private static final long WAIT_MILLIS_MAX = 10_000;
+
+    static final Slots SLOTS = new Slots("dossiers", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+
+    private final ChainGateway chain;
+    private final Databases databases;
+    private final NamedDocuments named;
+    private final SecurityLog log;
+
+    @Inject
+    DossierWriter(ChainGateway chain, Databases databases, NamedDocuments named, SecurityLog log) {
+        this.chain = chain;
+        this.databases = databases;
+        this.named = named;
+        this.log = log;
+    }
+
+    /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
+    MakingDossiers.Outcome write(SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves) {
+        return new OneCheckpoint(chain)
+                .prove(leaves)
+                .map(proofs -> SLOTS.work(() -> pack(who, items, proofs)))
+                .orElseGet(() -> new MakingDossiers.NotMade("dossier.not-yet"));
+    }
+
+    private MakingDossiers.Outcome pack(SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs) {
+        OrganisationId self = who.organisation();
+        List<String> texts = new ArrayList<>(
+                proofs.stream().map(proof -> NamedDocuments.text(proof.leaf())).toList());
+        SortedSet<String> hashes = texts.stream()
+                .flatMap(text -> NamedDocuments.hashes(text).stream())
+                .collect(Collectors.toCollection(java.util.TreeSet::new));
+        List<Opening> records = databases.of(self, session -> records(session, items, hashes));
+        records.forEach(record -> texts.add(NamedDocuments.text(record.canonicalValue())));
+        Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(self, texts);
+        if (documents.isEmpty()) {
+            return new MakingDossiers.NotMade("dossier.too-large");
+        }
+        Origin.Stretch item = items.get(0);
+        Run.Span span = item.span();
+        ItemDossier pack = new ItemDossier(
+                item.ref() + "/" + span.first(),
+                new ItemDossier.Genesis(
+                        chain.genesis().chainId(), chain.genesis().canonical(), succession(proofs.getFirst())),
+                proofs,
+                records,
+                documents.get());
+        String name = item.ref() + "-" + span.first() + ".zip";
+        DossierFile zip = DossierFile.of(pack);
+        log.record(who, SecurityEvent.Kind.EXPORT, name);
+        return new MakingDossiers.Made(name, zip);
+    }
+
+    /** Left out where the first validators suffice: the first release of chain.jar refuses a file that it does not know. */
+    private Succession succession(EntryProof proof) {
+        boolean byTheFirst = Certificate.parse(proof.checkpoint())
+                .filter(note -> note.certifiedBy(chain.genesis().validatorSet()))
+                .isPresent();
+        return byTheFirst ? Succession.NONE : chain.succession();
+    }
+
+    /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */
+    private static List<Opening> records(Session session, List<Origin.Stretch> items, SortedSet<String> named) {
+        Parts parts = new Parts(session);
+        return items.stream()
+                .flatMap(some -> parts
+                        .records(some.ref(), some.span().first(), some.span().last())
+                        .stream())
+                .filter(record -> named.contains(record.commitment()))
+                .collect(Collectors.toMap(
+                        StoredRecord::commitment, StoredRecord::opening, (a, b) -> a, java.util.TreeMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+}

@@ -1,0 +1,103 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.CaseLabel;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists a supplier's cases of parts and prints their labels. */
+@ApplicationScoped
+@Allowed(Role.SUPPLIER)
+public class LabellingCases {
+    private static final int LABELS_MAX = 2_400;
+
+    /** More than a line of a label has room for. */
+    private static final int LOTS_MAX = 10;
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final UnitLabels labels;
+    private final Supplying supplying;
+    private final BaseUrl base;
+
+    @Inject
+    LabellingCases(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            UnitLabels labels,
+            Supplying supplying,
+            BaseUrl base) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.labels = labels;
+        this.supplying = supplying;
+        this.base = base;
+    }
+
+    /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */
+    public List<CaseLabel> cases() {
+        OrganisationId self = unitOfWork.user().organisation();
+        List<String> parties =
+                organisations.parties(self).stream().map(Party::id).toList();
+        return unitOfWork.inDatabaseOf(
+                self,
+                session -> Sql.of(
+                                "SELECT unit, ref, MIN(first_index) AS lowest, MAX(last_index) FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
+                                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, lowest LIMIT ?",
+                                parties,
+                                LABELS_MAX)
+                        .list(
+                                session,
+                                row -> new CaseLabel(
+                                        labels.sscc(session, row.getString(1)).orElse(row.getString(1)),
+                                        row.getString(2),
+                                        row.getInt(3),
+                                        row.getInt(4),
+                                        List.of())));
+    }
+
+    /** The labels of these cases of one batch as PDF; empty when there are none. */
+    public Optional<byte[]> labels(String ref) {
+        return Optional.of(cases().stream().filter(one -> one.ref().equals(ref)).toList())
+                .filter(some -> !some.isEmpty())
+                .map(some -> CaseLabel.sheets(named(ref, some), base));
+    }
+
+    private List<CaseLabel> named(String ref, List<CaseLabel> cases) {
+        SignedIn who = unitOfWork.user();
+        String part = supplying.drawn().stream()
+                .filter(one -> one.ref().equals(ref))
+                .map(Supplying.Drawn::name)
+                .findFirst()
+                .orElse("");
+        return unitOfWork.inDatabaseOf(
+                who.organisation(),
+                session -> cases.stream()
+                        .map(one -> {
+                            List<String> lots = Sql.of(
+                                            "SELECT DISTINCT lot FROM part_record r WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> ''"
+                                                    + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED') ORDER BY lot LIMIT ?",
+                                            ref,
+                                            one.last(),
+                                            one.first(),
+                                            LOTS_MAX)
+                                    .texts(session);
+                            return one.naming(
+                                    lots.isEmpty()
+                                            ? List.of(part, who.organisationName())
+                                            : List.of(part, "LOT " + String.join(", ", lots), who.organisationName()));
+                        })
+                        .toList());
+    }
+}
