@@ -17,6 +17,7 @@ import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.ApiKeys;
 import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
@@ -124,7 +125,7 @@ class LeavingIT {
                         .the(RecordingMovements.class)
                         .record(new ReleaseGoods(new Selection.Range(ref, 0, 0), "L-1", Optional.empty()))));
         String login = accounts.login(brand.person(Role.BRAND_USER).accountId());
-        String key = accounts.issueApiKey(login, "line", Duration.ofDays(300));
+        String key = APPLICATION.the(ApiKeys.class).issue(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");
         String earlier = report(subject);
 
@@ -138,7 +139,7 @@ class LeavingIT {
         pass(Duration.ofHours(1));
 
         assertThat(accounts.signIn(login, PASSWORD)).isInstanceOf(Accounts.WrongNameOrPassword.class);
-        assertThat(accounts.byApiKey(key)).isEmpty();
+        assertThat(APPLICATION.the(ApiKeys.class).holder(key)).isEmpty();
         assertThat(accounts.standing(brand.person(Role.BRAND_ADMIN).accountId()))
                 .isEmpty();
         assertThat(APPLICATION.the(Verifying.class).verify(code(ref)).state()).isEqualTo(State.OPEN);

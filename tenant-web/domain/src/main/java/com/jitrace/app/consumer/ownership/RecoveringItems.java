@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.Recovery;
@@ -8,7 +8,6 @@ import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** The side of a recovery that belongs to the person who lost the key: ask the brand, follow the case, finish it. */
@@ -20,15 +19,15 @@ public class RecoveringItems {
 
     private final OwnerRelay relay;
     private final ClaimingItems claiming;
-    private final RandomGenerator chance;
     private final LeftBrands left;
+    private final Ids ids;
 
     @Inject
-    RecoveringItems(OwnerRelay relay, ClaimingItems claiming, RandomGenerator chance, LeftBrands left) {
-        this.left = left;
+    RecoveringItems(OwnerRelay relay, ClaimingItems claiming, LeftBrands left, Ids ids) {
         this.relay = relay;
         this.claiming = claiming;
-        this.chance = chance;
+        this.left = left;
+        this.ids = ids;
     }
 
     /** Opens a case; one for the same key that was declined or stopped begins again. */
@@ -58,7 +57,7 @@ public class RecoveringItems {
         Sql.of(
                         "REPLACE INTO owner_recovery (id, item, code, new_key, words, asked_at, decision)"
                                 + " VALUES (?, ?, ?, ?, ?, ?, 'ASKED')",
-                        OrganisationId.random(chance).value(),
+                        ids.next(),
                         item.id(),
                         item.issued().code().value(),
                         key,

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnReading;
 import com.jitrace.app.table.Corrections;
@@ -18,7 +18,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 
 /** Keeps a person's catalogue file while its columns are matched and its cells corrected. */
 @ApplicationScoped
@@ -36,20 +35,20 @@ public class CorrectingCatalogue {
     private final Databases databases;
     private final DescribingProducts describing;
     private final CurrentUser user;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    CorrectingCatalogue(Databases databases, DescribingProducts describing, CurrentUser user, RandomGenerator chance) {
+    CorrectingCatalogue(Databases databases, DescribingProducts describing, CurrentUser user, Ids ids) {
         this.databases = databases;
         this.describing = describing;
         this.user = user;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     public Keeping keep(byte[] file) {
         return TableSlots.SLOTS.work(() -> {
             try {
-                return store(OrganisationId.random(chance).value(), CatalogueFile.KIND.read(file));
+                return store(ids.next(), CatalogueFile.KIND.read(file));
             } catch (UnreadableTable e) {
                 return new NotKept(e.why());
             }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Creates versions of a product's data, in the transaction of the decision. */
@@ -24,18 +23,18 @@ class Versions {
     record Change(Product product, Statement statement) {}
 
     private final Clock clock;
-    private final RandomGenerator chance;
     private final Commitments commitments;
     private final Documents documents;
     private final Outbox outbox;
+    private final Ids ids;
 
     @Inject
-    Versions(Clock clock, RandomGenerator chance, Commitments commitments, Documents documents, Outbox outbox) {
+    Versions(Clock clock, Commitments commitments, Documents documents, Outbox outbox, Ids ids) {
         this.clock = clock;
-        this.chance = chance;
         this.commitments = commitments;
         this.documents = documents;
         this.outbox = outbox;
+        this.ids = ids;
     }
 
     static Optional<Product> product(Session session, Gtin gtin) {
@@ -51,7 +50,7 @@ class Versions {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
-            Product added = new Product(OrganisationId.random(chance).value(), gtin.value(), clock.millis());
+            Product added = new Product(ids.next(), gtin.value(), clock.millis());
             session.persist(added);
             return added;
         });

@@ -44,13 +44,16 @@ public class OrderingCodes {
     private final QuotaReservation reserving;
     private final Quota quota;
     private final CurrentUser user;
+    private final BatchRefs batchRefs;
 
     @Inject
-    OrderingCodes(Databases databases, QuotaReservation reserving, Quota quota, CurrentUser user) {
+    OrderingCodes(
+            Databases databases, QuotaReservation reserving, Quota quota, CurrentUser user, BatchRefs batchRefs) {
         this.databases = databases;
         this.reserving = reserving;
         this.quota = quota;
         this.user = user;
+        this.batchRefs = batchRefs;
     }
 
     /** Orders codes for a product of the signed-in brand. */
@@ -59,7 +62,7 @@ public class OrderingCodes {
             return new NotOrdered("order.count", String.format("%,d", CODES_MAX));
         }
         SignedIn who = user.required();
-        String ref = reserving.unusedRef();
+        String ref = batchRefs.unusedRef();
         return databases.of(who.organisation(), session -> {
             reserving.alone(session);
             return reserving.reserve(session, who, ref, productId, count);

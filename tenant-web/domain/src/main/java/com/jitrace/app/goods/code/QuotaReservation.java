@@ -3,21 +3,12 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.sync.chainstatus.ChainAvailability;
-import com.jitrace.app.sync.projection.BatchOwners;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /**
@@ -27,57 +18,16 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class QuotaReservation {
     private final Catalogue catalogue;
-    private final Keyring keyring;
-    private final Jobs jobs;
     private final Quota quota;
     private final ReadModel model;
+    private final StartingIssues issues;
 
     @Inject
-    private BatchOwners references;
-
-    @Inject
-    private CurrentUser user;
-
-    @Inject
-    private ChainAvailability entrance;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    QuotaReservation(Catalogue catalogue, Keyring keyring, Jobs jobs, Quota quota, ReadModel model) {
+    QuotaReservation(Catalogue catalogue, Quota quota, ReadModel model, StartingIssues issues) {
         this.catalogue = catalogue;
-        this.keyring = keyring;
-        this.jobs = jobs;
         this.quota = quota;
         this.model = model;
-    }
-
-    /**
-     * A batch reference for a new order; call it before the order's transaction. This node knows no batch with this reference; should two nodes
-     * choose the same one at once, the chain refuses the second. Refused while the network certifies no blocks, except for background jobs.
-     */
-    public String unusedRef() {
-        if (user.origin().isRefusedAtStandstill()) {
-            entrance.mustBeOpen();
-        }
-        String ref = newRef();
-        while (references.owner(ref).isPresent()) {
-            ref = newRef();
-        }
-        return ref;
-    }
-
-    private String newRef() {
-        StringBuilder ref = new StringBuilder();
-        for (int i = 0; i < Code.REF_SYMBOLS; i++) {
-            ref.append(CrockfordBase32.symbol(chance.nextInt(CrockfordBase32.ALPHABET.length())));
-        }
-        return ref.toString();
+        this.issues = issues;
     }
 
     /**
@@ -117,13 +67,6 @@ public class QuotaReservation {
                 new Gtin(product.get().gtin()),
                 count,
                 licence.get().id());
-        Job job = jobs.startFor(
-                session,
-                who,
-                new com.jitrace.app.organisation.job.JobRequest(
-                        IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), count));
-        byte[] wrapped = keyring.wrapBatchKey(session, who.organisation(), ref, keyring.newBatchKey());
-        session.persist(batch.ordered(job.id(), wrapped, who.accountId(), clock.millis()));
-        return new OrderingCodes.Ordered(ref, job.id());
+        return issues.start(session, who, batch);
     }
 }

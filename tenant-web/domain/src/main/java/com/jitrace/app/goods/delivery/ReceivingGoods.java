@@ -9,13 +9,12 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -24,12 +23,10 @@ import com.jitrace.chain.entry.Observe;
 import com.jitrace.chain.entry.Receive;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -75,48 +72,39 @@ public class ReceivingGoods {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final SelectionResolver resolver;
     private final Recording recording;
-    private final CurrentUser user;
-
-    @Inject
-    private ReadingScans scans;
-
-    @Inject
-    private PieceShares shares;
-
-    @Inject
-    private ReportingDeliveries reports;
-
-    @Inject
-    private ReadModel model;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
+    private final ReadingScans scans;
+    private final PieceShares shares;
+    private final ReportingDeliveries reports;
+    private final ReadModel model;
 
     @Inject
     ReceivingGoods(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
             SelectionResolver resolver,
             Recording recording,
-            CurrentUser user) {
-        this.databases = databases;
+            ReadingScans scans,
+            PieceShares shares,
+            ReportingDeliveries reports,
+            ReadModel model) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.resolver = resolver;
         this.recording = recording;
-        this.user = user;
+        this.scans = scans;
+        this.shares = shares;
+        this.reports = reports;
+        this.model = model;
     }
 
     /** Compares the scanned pieces with those that are on their way to this organisation, in the scanned batches or, without a scan, in all. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public DeliveryComparison compare(List<String> there, List<String> damaged) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         List<DeliveryComparison.Scan> sound = scans.read(self, there);
         List<DeliveryComparison.Scan> broken = scans.read(self, damaged);
         return compare(coming(self), sound, broken);
@@ -138,7 +126,7 @@ public class ReceivingGoods {
 
     private List<Arrival.Coming> coming(OrganisationId self) {
         List<String> own = organisations.parties(self).stream().map(Party::id).toList();
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 self,
                 session -> model.held(session, own, ReadModel.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
                         .map(row -> coming(session, row))
@@ -155,7 +143,7 @@ public class ReceivingGoods {
     /** Receives the expected pieces that came, reports damaged and missing ones to the sender, and stores the differences. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Receipt receive(Count count, Optional<PlaceInput> where) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         OrganisationId self = who.organisation();
         List<DeliveryComparison.Scan> broken = scans.read(self, count.damaged());
         List<DeliveryComparison.Scan> absent = scans.read(self, count.missing());
@@ -185,7 +173,7 @@ public class ReceivingGoods {
         }
         Goods goods = new Goods(arriving(self, arrival), shares.of(self, surplus), shares.of(self, said.damaged()));
         Set<String> own = reports.own(self);
-        return databases.of(self, session -> {
+        return unitOfWork.inDatabaseOf(self, session -> {
             ReportingDeliveries.Subjects subjects = reports.subjects(session, own, said);
             return subjects.refusals().isEmpty()
                     ? write(session, who, where, goods, comparison, subjects)
@@ -238,7 +226,7 @@ public class ReceivingGoods {
                 .toList();
         rows.addAll(observe(session, who, where, marked, DAMAGED));
         long receipt = waiting.outboxIds().stream().reduce(0L, Math::max);
-        reports.keep(session, subjects, receipt, clock.millis());
+        reports.keep(session, subjects, receipt, unitOfWork.now());
         keep(session, who, comparison, !surplus.isEmpty());
         int reported = subjects.all().stream()
                 .mapToInt(subject -> subject.pieces().count())
@@ -261,20 +249,18 @@ public class ReceivingGoods {
         for (DeliveryComparison.Difference difference : comparison.differences()) {
             boolean onChain = observed && difference.kind() == DeliveryComparison.Kind.SURPLUS;
             session.persist(new Discrepancy(
-                    OrganisationId.random(chance).value(),
+                    unitOfWork.newId(),
                     difference,
                     onChain ? "observed" : "noted",
                     who.accountId(),
-                    clock.millis()));
+                    unitOfWork.now()));
         }
     }
 
     /** The most recent differences in this organisation's deliveries. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Discrepancy> discrepancies() {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
+        return unitOfWork.inOwnDatabase(session -> session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
                         .setMaxResults(200)
                         .list());
     }

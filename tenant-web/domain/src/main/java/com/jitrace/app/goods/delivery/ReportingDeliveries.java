@@ -3,6 +3,7 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -14,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -34,14 +34,14 @@ class ReportingDeliveries {
     private final Organisations organisations;
     private final ReadModel model;
     private final Events events;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    ReportingDeliveries(Organisations organisations, ReadModel model, Events events, RandomGenerator chance) {
+    ReportingDeliveries(Organisations organisations, ReadModel model, Events events, Ids ids) {
         this.organisations = organisations;
         this.model = model;
         this.events = events;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** The parties as which this organisation receives goods. */
@@ -124,7 +124,7 @@ class ReportingDeliveries {
     void keep(Session session, Subjects subjects, long receipt, long now) {
         for (DeliveryReport.Subject subject : subjects.all()) {
             DeliveryReport report =
-                    new DeliveryReport(OrganisationId.random(chance).value(), subject, receipt, now);
+                    new DeliveryReport(ids.next(), subject, receipt, now);
             session.persist(report);
             events.publish(session, report.change());
         }

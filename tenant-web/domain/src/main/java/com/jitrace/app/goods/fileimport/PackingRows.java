@@ -5,7 +5,7 @@ import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -33,14 +32,14 @@ class PackingRows {
     private final Recording recording;
     private final UnitLabels labels;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    PackingRows(Recording recording, UnitLabels labels, Clock clock, RandomGenerator chance) {
+    PackingRows(Recording recording, UnitLabels labels, Clock clock, Ids ids) {
         this.recording = recording;
         this.labels = labels;
         this.clock = clock;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** The unit into which rows are packed. */
@@ -113,7 +112,7 @@ class PackingRows {
     private Target target(Session session, String named) {
         return labels.unit(session, named)
                 .map(id -> new Target(id, false))
-                .orElseGet(() -> new Target(OrganisationId.random(chance).value(), true));
+                .orElseGet(() -> new Target(ids.next(), true));
     }
 
     private Details labelled(Session session, Target unit, String named, Details details) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Lot;
@@ -9,7 +9,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** A brand's production lots. The chain has a random id and a commitment; the label stays in the brand's database. */
@@ -25,14 +24,14 @@ public class Lots {
     public record Named(String id, Optional<Lot> opening) {}
 
     private final Clock clock;
-    private final RandomGenerator chance;
     private final Commitments commitments;
+    private final Ids ids;
 
     @Inject
-    Lots(Clock clock, RandomGenerator chance, Commitments commitments) {
+    Lots(Clock clock, Commitments commitments, Ids ids) {
         this.clock = clock;
-        this.chance = chance;
         this.commitments = commitments;
+        this.ids = ids;
     }
 
     public Named named(Session session, String product, String label) {
@@ -44,7 +43,7 @@ public class Lots {
         if (known.isPresent()) {
             return new Named(known.get().id(), Optional.empty());
         }
-        String id = OrganisationId.random(chance).value();
+        String id = ids.next();
         session.persist(new ProductionLot(id, product, label, clock.millis()));
         String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("lot", label));
         return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));

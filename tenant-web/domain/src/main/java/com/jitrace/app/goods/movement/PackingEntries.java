@@ -10,7 +10,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
@@ -19,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Writes a checked packing or unpacking, with the label of a new unit. */
@@ -28,14 +27,14 @@ class PackingEntries {
     private final Recording recording;
     private final ExpectedGoodsReader reader;
     private final UnitLabels labels;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    PackingEntries(Recording recording, ExpectedGoodsReader reader, UnitLabels labels, RandomGenerator chance) {
+    PackingEntries(Recording recording, ExpectedGoodsReader reader, UnitLabels labels, Ids ids) {
         this.recording = recording;
         this.reader = reader;
         this.labels = labels;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** Releases items in the transaction that packs them. */
@@ -51,7 +50,7 @@ class PackingEntries {
                         .orElse(List.of(share))
                         .stream())
                 .toList();
-        String unit = step.around().isEmpty() ? OrganisationId.random(chance).value() : step.around();
+        String unit = step.around().isEmpty() ? ids.next() : step.around();
         Packing.Contents contents = contents(parts);
         if (contents.units().contains(unit)) {
             return new Recorded.NotRecorded(

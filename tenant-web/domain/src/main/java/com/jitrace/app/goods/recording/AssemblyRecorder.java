@@ -13,13 +13,12 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.Genealogy;
@@ -83,44 +82,41 @@ public class AssemblyRecorder {
     /** A placeholder for the authorisation check: counted pieces have no codes, and the check does not read these goods. */
     private static final Goods NO_CODES = Goods.unit("0".repeat(32));
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
     private final Recording recording;
-    private final CurrentUser user;
-
-    @Inject
-    private Partners partners;
-
-    @Inject
-    private ReadModel model;
-
-    @Inject
-    private SelectionResolver resolver;
-
-    @Inject
-    private CodeLookup codeLookup;
-
-    @Inject
-    private Lots lots;
+    private final Partners partners;
+    private final ReadModel model;
+    private final SelectionResolver resolver;
+    private final CodeLookup codeLookup;
+    private final Lots lots;
 
     @Inject
     AssemblyRecorder(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
             VisibleCodes visibleCodes,
             Recording recording,
-            CurrentUser user) {
-        this.databases = databases;
+            Partners partners,
+            ReadModel model,
+            SelectionResolver resolver,
+            CodeLookup codeLookup,
+            Lots lots) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.recording = recording;
-        this.user = user;
+        this.partners = partners;
+        this.model = model;
+        this.resolver = resolver;
+        this.codeLookup = codeLookup;
+        this.lots = lots;
     }
 
     /** What this organisation knows of these codes and lots; writes nothing. */
     public AssemblySnapshot look(String item, List<String> parts, List<Amount> counted) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         List<Refusal> refusals = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
         for (String text : parts) {
@@ -140,7 +136,7 @@ public class AssemblyRecorder {
                 .forEach(code -> refusals.add(new Refusal(code.value(), "capture.unknown-code")));
         Set<String> own = new HashSet<>();
         organisations.parties(self).forEach(party -> own.add(party.id()));
-        AssemblySnapshot bench = databases.of(
+        AssemblySnapshot bench = unitOfWork.inDatabaseOf(
                 self,
                 session -> new AssemblySnapshot(
                         named.map(located::get).map(found -> piece(session, own, found)),
@@ -162,7 +158,7 @@ public class AssemblyRecorder {
 
     /** Pieces that are in an item already, by product, as far as this organisation may see them. */
     private Map<String, Long> inside(OrganisationId self, AssemblySnapshot.Piece item) {
-        Inside known = databases.of(self, session -> {
+        Inside known = unitOfWork.inDatabaseOf(self, session -> {
             Map<String, Long> byRef = new TreeMap<>();
             Map<String, Long> byProduct = new TreeMap<>();
             Genealogy genealogy = new Genealogy(session);
@@ -229,7 +225,7 @@ public class AssemblyRecorder {
     }
 
     private Recorded build(String act, Work work, Optional<PlaceInput> where, Making making) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         OrganisationId brand = work.item().brand();
         if (!work.parts().stream().allMatch(part -> part.brand().equals(brand))) {
             return refused("capture.one-brand");
@@ -251,7 +247,7 @@ public class AssemblyRecorder {
                 .sorted(Comparator.comparing(Amount::lot))
                 .map(some -> new Building.Quantity(some.lot(), some.quantity()))
                 .toList();
-        return databases.of(
+        return unitOfWork.inDatabaseOf(
                 who.organisation(),
                 session -> recording.write(session, who, recording.now(act, where), List.of(share), (one, details) -> {
                     work.alongside().accept(session);
@@ -277,7 +273,7 @@ public class AssemblyRecorder {
 
     /** Records that items were destroyed. */
     public Recorded scrap(Selection selection, Optional<PlaceInput> where, Consumer<Session> alongside) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         ResolvedSelection resolved = resolver.resolve(who.organisation(), selection);
         if (!resolved.refusals().isEmpty()) {
             return new Recorded.NotRecorded(resolved.refusals());
@@ -285,7 +281,7 @@ public class AssemblyRecorder {
         if (selection instanceof Selection.OfUnit) {
             return refused("capture.no-unit");
         }
-        return databases.of(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             Recorded recorded = recording.write(
                     session,
                     who,
@@ -305,7 +301,7 @@ public class AssemblyRecorder {
      * @param brand the owner of the product whose lot it is
      */
     public Recorded count(OrganisationId brand, Flow flow, String lot, Optional<PlaceInput> where) {
-        Optional<Party> party = organisations.findParty(user.required().organisation(), brand);
+        Optional<Party> party = organisations.findParty(unitOfWork.user().organisation(), brand);
         return party.isEmpty()
                 ? refused("capture.not-a-partner")
                 : count(party.get(), flow, Set.of(), where, (session, details) -> List.of(stock(lot, flow, details)));
@@ -313,7 +309,7 @@ public class AssemblyRecorder {
 
     /** The same for a lot of an own product, named by its printed label; a label that is not known yet opens a new lot. */
     public Recorded countLabelled(String product, String label, Flow flow, Optional<PlaceInput> where) {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         Party party = organisations.findParty(self, self).orElseThrow();
         return count(party, flow, Set.of(product), where, (session, details) -> {
             Lots.Named named = lots.named(session, product, label);
@@ -333,9 +329,9 @@ public class AssemblyRecorder {
     public record Balance(String lot, String label, String productId, long quantity) {}
 
     public List<Balance> balances() {
-        OrganisationId self = user.required().organisation();
+        OrganisationId self = unitOfWork.user().organisation();
         List<String> own = organisations.parties(self).stream().map(Party::id).toList();
-        return databases.of(self, session -> {
+        return unitOfWork.inDatabaseOf(self, session -> {
             Genealogy genealogy = new Genealogy(session);
             return own.stream()
                     .flatMap(party -> genealogy.stockAt(party).stream())
@@ -365,8 +361,8 @@ public class AssemblyRecorder {
         if (flow.to().filter(to -> !partners.mayShip(party, to)).isPresent()) {
             return refused("partners.not-for-shipping");
         }
-        SignedIn who = user.required();
-        return databases.of(who.organisation(), session -> {
+        SignedIn who = unitOfWork.user();
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             BrandShare share =
                     new BrandShare(party, party.tenant().equals(who.organisation()), NO_CODES, products, (int)
                             Math.min(flow.quantity(), Integer.MAX_VALUE));

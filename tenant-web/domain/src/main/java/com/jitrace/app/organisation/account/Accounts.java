@@ -2,14 +2,13 @@ package com.jitrace.app.organisation.account;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.credential.Passwords;
-import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.credential.WrongTries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.text.Normalizer;
@@ -23,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
-/** Opens accounts and API keys, and finds the account for a password or key. */
+/** Opens and disables accounts, and finds the account for a password. */
 @ApplicationScoped
 public class Accounts {
     public sealed interface SignIn permits Welcome, WrongNameOrPassword, WaitFirst {}
@@ -35,14 +34,14 @@ public class Accounts {
 
     /** Too many wrong attempts; the next one is possible after this many seconds. */
     public record WaitFirst(long seconds) implements SignIn {}
-
-    private static final Duration KEY_USE_NOTED_EACH = Duration.ofMinutes(1);
     private static final Duration STANDING_KNOWN_FOR = Duration.ofSeconds(2);
     private static final long STANDINGS_MAX = 10_000;
 
     private final Databases databases;
     private final Clock clock;
     private final RandomGenerator chance;
+    private final SecurityLog log;
+    private final WrongTries tries;
     private final String hashOfNobody;
     private final Cache<String, Optional<AccountState>> standings = Caffeine.newBuilder()
             .expireAfterWrite(STANDING_KNOWN_FOR)
@@ -50,20 +49,12 @@ public class Accounts {
             .build();
 
     @Inject
-    private SecurityLog log;
-
-    @Inject
-    private WrongTries tries;
-
-    @Inject
-    private BackgroundExecutor background;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
-    Accounts(Databases databases, Clock clock, RandomGenerator chance) {
+    Accounts(Databases databases, Clock clock, RandomGenerator chance, SecurityLog log, WrongTries tries) {
         this.databases = databases;
         this.clock = clock;
         this.chance = chance;
+        this.log = log;
+        this.tries = tries;
         this.hashOfNobody = Passwords.hash("nobody has this password", chance);
     }
 
@@ -143,45 +134,6 @@ public class Accounts {
         };
     }
 
-    /** Creates an API key with all permissions of an account, for the start of an installation. The key cannot be shown again. */
-    public String issueApiKey(String login, String label, Duration validFor) {
-        return databases.control(session -> {
-            Account account = byLogin(session, login)
-                    .orElseThrow(() -> new IllegalArgumentException("there is no account " + login));
-            return addKey(session, account.id(), new KeyRequest(label, Set.of(Scope.ALL), validFor));
-        });
-    }
-
-    String addKey(Session session, String accountId, KeyRequest wish) {
-        String key = "jtk_" + Secrets.random(chance);
-        String id = OrganisationId.random(chance).value();
-        session.persist(new ApiKey(Secrets.sha256(key), id, accountId, wish, clock.millis()));
-        return key;
-    }
-
-    /** The account of an API key, if the key is neither expired nor revoked and the account is not disabled. */
-    public Optional<KeyHolder> byApiKey(String key) {
-        return databases.control(session -> Optional.ofNullable(session.find(ApiKey.class, Secrets.sha256(key)))
-                .filter(found -> found.validAt(clock.millis()))
-                .flatMap(found -> Optional.of(session.find(Account.class, found.accountId()))
-                        .filter(account -> !account.disabled())
-                        .map(account -> {
-                            noteUse(found);
-                            return new KeyHolder(describe(session, account), found.scopes());
-                        })));
-    }
-
-    private void noteUse(ApiKey key) {
-        long now = clock.millis();
-        if (now - key.usedAt() >= KEY_USE_NOTED_EACH.toMillis()) {
-            databases.afterCommit(() -> background.execute(() -> databases.control(
-                    session -> session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
-                            .setParameter("now", now)
-                            .setParameter("hash", key.hash())
-                            .executeUpdate())));
-        }
-    }
-
     /** The permissions of an account, at most two seconds old; empty when the account is disabled. */
     public Optional<AccountState> standing(String accountId) {
         return standings.get(
@@ -189,6 +141,21 @@ public class Accounts {
                 id -> databases.control(session -> Optional.ofNullable(session.find(Account.class, id))
                         .filter(account -> !account.disabled())
                         .map(account -> new AccountState(describe(session, account), account.version()))));
+    }
+
+    void disable(Account account) {
+        account.disable(clock.millis());
+    }
+
+    /** Ends the invitations and password links that this account made and that were not used. */
+    void endLinksMadeBy(Session session, Account account) {
+        for (String table : List.of("invitation", "password_link")) {
+            Sql.of(
+                            "UPDATE " + table + " SET used_at = ? WHERE created_by = ? AND used_at = 0",
+                            clock.millis(),
+                            account.id())
+                    .execute(session);
+        }
     }
 
     /** Drops the cached permissions of a changed account. Other web nodes notice the change within two seconds. */

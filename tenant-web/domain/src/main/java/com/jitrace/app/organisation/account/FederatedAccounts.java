@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,7 +11,6 @@ import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Keeps the accounts of people who sign in at their organisation's identity provider as the provider describes them. */
@@ -31,15 +31,15 @@ public class FederatedAccounts {
     private final Accounts accounts;
     private final SecurityLog log;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    FederatedAccounts(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator chance) {
+    FederatedAccounts(Databases databases, Accounts accounts, SecurityLog log, Clock clock, Ids ids) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.clock = clock;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /**
@@ -61,7 +61,7 @@ public class FederatedAccounts {
             }
             // no invited name has a #
             Account account = known.orElseGet(() -> new Account(
-                            OrganisationId.random(chance).value(),
+                            ids.next(),
                             organisation.value(),
                             cut(person.login()) + "#" + hash.substring(0, SUFFIX_DIGITS),
                             "",

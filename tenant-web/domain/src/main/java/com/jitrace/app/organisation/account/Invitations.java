@@ -120,6 +120,27 @@ public class Invitations {
         });
     }
 
+    /** The invitations into an organisation that can still be used, the oldest first. */
+    List<Team.Expected> pending(OrganisationId organisation) {
+        long now = clock.millis();
+        return databases.control(session -> session
+                .createQuery(
+                        "from Invitation i where i.organisationId = :own and i.usedAt = 0 and i.expiresAt > :now"
+                                + " order by i.createdAt",
+                        Invitation.class)
+                .setParameter("own", organisation.value())
+                .setParameter("now", now)
+                .list()
+                .stream()
+                .map(i -> new Team.Expected(
+                        i.guest().login(),
+                        i.guest().name(),
+                        i.guest().roles(),
+                        i.expiresAt(),
+                        maker(session, i)))
+                .toList());
+    }
+
     /** The name of the person who made it; "" for the installation. */
     static String maker(Session session, Invitation invitation) {
         return Optional.ofNullable(session.find(Account.class, invitation.createdBy()))

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,35 +42,32 @@ public class ManagingKeys {
 
     private static final int KEYS_MAX = 50;
 
-    @Inject
-    private Team team;
-
     private final Databases databases;
-    private final Accounts accounts;
     private final SecurityLog log;
     private final CurrentUser user;
-    private final Clock clock;
+    private final Team team;
+    private final ApiKeys apiKeys;
 
     @Inject
-    ManagingKeys(Databases databases, Accounts accounts, SecurityLog log, CurrentUser user, Clock clock) {
+    ManagingKeys(Databases databases, SecurityLog log, CurrentUser user, Team team, ApiKeys apiKeys) {
         this.databases = databases;
-        this.accounts = accounts;
         this.log = log;
         this.user = user;
-        this.clock = clock;
+        this.team = team;
+        this.apiKeys = apiKeys;
     }
 
     /** Returns the secret, which cannot be shown again. Empty when there are too many keys. */
     public Optional<String> create(KeyRequest wish) {
         Caller.requireRecentFactor();
         SignedIn who = user.required();
-        if (accounts.isFederated(who.accountId())) {
+        if (databases.control(session -> session.find(Account.class, who.accountId()).federated())) {
             throw new NotAllowed("a key would outlast the removal of this person at the identity provider");
         }
         if (own().stream().filter(Key::works).count() >= KEYS_MAX) {
             return Optional.empty();
         }
-        String key = databases.control(session -> accounts.addKey(session, who.accountId(), wish));
+        String key = databases.control(session -> apiKeys.add(session, who.accountId(), wish));
         log.record(who, SecurityEvent.Kind.KEY_CREATED, wish.label());
         return Optional.of(key);
     }
@@ -84,7 +80,7 @@ public class ManagingKeys {
                 .filter(key -> state(key) == State.VALID)
                 .map(key -> {
                     databases.afterCommit(() -> log.record(who, SecurityEvent.Kind.KEY_ROTATED, key.label()));
-                    return accounts.addKey(session, who.accountId(), key.replace(clock.millis(), OVERLAP));
+                    return apiKeys.replace(session, key, OVERLAP);
                 }));
     }
 
@@ -116,7 +112,7 @@ public class ManagingKeys {
         Optional<String> label = databases.control(session -> locked(session, among.apply(session), id)
                 .filter(key -> !key.revoked())
                 .map(key -> {
-                    key.revoke(clock.millis());
+                    apiKeys.revoke(key);
                     return key.label();
                 }));
         label.ifPresent(name -> log.record(user.required(), SecurityEvent.Kind.KEY_REVOKED, name));
@@ -164,7 +160,7 @@ public class ManagingKeys {
     }
 
     private State state(ApiKey key) {
-        if (!key.validAt(clock.millis())) {
+        if (!apiKeys.isValid(key)) {
             return key.revoked() ? State.REVOKED : State.EXPIRED;
         }
         return key.replaced() ? State.REPLACED : State.VALID;

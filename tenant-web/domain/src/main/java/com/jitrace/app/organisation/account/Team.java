@@ -5,11 +5,9 @@ import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,10 +57,6 @@ public class Team {
     private final CurrentUser user;
 
     @Inject
-    private Clock clock;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
     Team(Databases databases, Accounts accounts, Invitations invitations, SecurityLog log, CurrentUser user) {
         this.databases = databases;
         this.accounts = accounts;
@@ -90,23 +84,7 @@ public class Team {
     }
 
     public List<Expected> expected() {
-        long now = clock.millis();
-        return databases.control(session -> session
-                .createQuery(
-                        "from Invitation i where i.organisationId = :own and i.usedAt = 0 and i.expiresAt > :now"
-                                + " order by i.createdAt",
-                        Invitation.class)
-                .setParameter("own", user.required().organisation().value())
-                .setParameter("now", now)
-                .list()
-                .stream()
-                .map(i -> new Expected(
-                        i.guest().login(),
-                        i.guest().name(),
-                        i.guest().roles(),
-                        i.expiresAt(),
-                        Invitations.maker(session, i)))
-                .toList());
+        return invitations.pending(user.required().organisation());
     }
 
     /** Invites a person into the own organisation. */
@@ -171,7 +149,7 @@ public class Team {
                 SecurityEvent.Kind.DISABLED,
                 "",
                 (roster, account) -> roster.refuseDisabling(account.id()),
-                account -> account.disable(clock.millis()));
+                accounts::disable);
     }
 
     public Change enable(String id) {
@@ -213,13 +191,7 @@ public class Team {
         boolean led = account.leads();
         act.accept(account);
         if (account.disabled() || !(account.leads() || account.roles().contains(Role.OPERATOR))) {
-            for (String table : List.of("invitation", "password_link")) {
-                Sql.of(
-                                "UPDATE " + table + " SET used_at = ? WHERE created_by = ? AND used_at = 0",
-                                clock.millis(),
-                                account.id())
-                        .execute(session);
-            }
+            accounts.endLinksMadeBy(session, account);
         } else if (!led && account.leads()) {
             databases.afterCommit(() -> log.record(admin, SecurityEvent.Kind.ADMINISTRATOR, account.login()));
         }

@@ -2,8 +2,6 @@ package com.jitrace.app.organisation.factor;
 
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.session.FactorDue;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -12,7 +10,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Lets each signed-in person add and remove second factors. Each change needs a recent factor, the first one a recent sign-in. */
@@ -28,23 +25,20 @@ public class ManagingFactors {
 
     private static final int DEVICES_MAX = 10;
 
-    @Inject
-    private SecurityLog log;
-
     private final UnitOfWork unitOfWork;
-    private final Sealing sealing;
-    private final RandomGenerator chance;
     private final Passkeys passkeys;
     private final Assurances assurances;
+    private final SecurityLog log;
+    private final FactorCodes codes;
 
     @Inject
     ManagingFactors(
-            UnitOfWork unitOfWork, Sealing sealing, RandomGenerator chance, Passkeys passkeys, Assurances assurances) {
+            UnitOfWork unitOfWork, Passkeys passkeys, Assurances assurances, SecurityLog log, FactorCodes codes) {
         this.unitOfWork = unitOfWork;
-        this.sealing = sealing;
-        this.chance = chance;
         this.passkeys = passkeys;
         this.assurances = assurances;
+        this.log = log;
+        this.codes = codes;
     }
 
     public List<Factor> own() {
@@ -59,7 +53,7 @@ public class ManagingFactors {
 
     /** The secret to show for an app: the one shown before, so that a wrong code needs no new scan, or a new one. */
     public String appSecret(String shownBefore) {
-        return AppCodes.isSecret(shownBefore) ? shownBefore : AppCodes.newSecret(chance);
+        return AppCodes.isSecret(shownBefore) ? shownBefore : codes.newAppSecret();
     }
 
     public Change addPasskey(String label, String answer) {
@@ -70,21 +64,7 @@ public class ManagingFactors {
 
     /** @param code shows that the app has the secret */
     public Change addApp(String label, String secret, String code) {
-        String own = unitOfWork.user().accountId();
-        Optional<Long> step = AppCodes.isSecret(secret)
-                ? AppCodes.step(secret, RecoveryCodes.tidy(code), unitOfWork.now())
-                : Optional.empty();
-        if (step.isEmpty()) {
-            return new NotChanged("factors.code-wrong");
-        }
-        Factor app = new Factor(
-                Secrets.sha256(own + " app " + secret),
-                own,
-                Factor.Kind.APP,
-                label.strip(),
-                sealing.seal(ShowingFactors.SEALED_AS, own, secret));
-        app.use(step.get(), unitOfWork.now());
-        return add(app);
+        return codes.newApp(label, secret, code).map(this::add).orElseGet(() -> new NotChanged("factors.code-wrong"));
     }
 
     private Change add(Factor factor) {
@@ -103,7 +83,7 @@ public class ManagingFactors {
             return changed(
                     SecurityEvent.Kind.FACTOR_ADDED,
                     factor.label(),
-                    all.isEmpty() ? RecoveryCodes.renew(session, factor.accountId(), chance) : List.of());
+                    all.isEmpty() ? codes.renewRecoveryCodes(session) : List.of());
         });
     }
 
@@ -130,7 +110,7 @@ public class ManagingFactors {
                 : changed(
                         SecurityEvent.Kind.RECOVERY_CODES,
                         "",
-                        RecoveryCodes.renew(session, unitOfWork.user().accountId(), chance)));
+                        codes.renewRecoveryCodes(session)));
     }
 
     /** Whether the person must sign in again before a first factor is taken. */
@@ -152,8 +132,8 @@ public class ManagingFactors {
                         work.apply(session, Factor.of(session, unitOfWork.user().accountId())));
     }
 
-    private Change changed(SecurityEvent.Kind kind, String subject, List<String> codes) {
+    private Change changed(SecurityEvent.Kind kind, String subject, List<String> recoveryCodes) {
         unitOfWork.afterCommit(() -> log.record(unitOfWork.user(), kind, subject));
-        return new Changed(codes);
+        return new Changed(recoveryCodes);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Stores the steps of running jobs, each in one transaction on the organisation's database. */
@@ -31,31 +30,18 @@ public class JobLedger {
     static final Duration SECRET_KEPT = Duration.ofDays(2);
 
     private final Databases databases;
-    private final JobHandlers works;
-    private final JobFolder folder;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final WebNode node;
+    private final JobEndings endings;
+    private final Ids ids;
 
     @Inject
-    private Events events;
-
-    @Inject
-    private WebNode node;
-
-    @Inject
-    JobLedger(Databases databases, JobHandlers works, JobFolder folder, Clock clock, RandomGenerator chance) {
+    JobLedger(Databases databases, Clock clock, WebNode node, JobEndings endings, Ids ids) {
         this.databases = databases;
-        this.works = works;
-        this.folder = folder;
         this.clock = clock;
-        this.chance = chance;
-    }
-
-    /** For tests without a container: sets what is injected otherwise. */
-    JobLedger with(Events theirEvents, WebNode theirNode) {
-        events = theirEvents;
-        node = theirNode;
-        return this;
+        this.node = node;
+        this.endings = endings;
+        this.ids = ids;
     }
 
     /**
@@ -79,9 +65,9 @@ public class JobLedger {
 
     private void waitAgain(Session session, OrganisationId organisation, Job job) {
         if (job.isCancelAsked()) {
-            end(session, organisation, job, stored -> stored.cancelled(clock.millis()));
+            endings.end(session, organisation, job, stored -> stored.cancelled(clock.millis()));
         } else if (job.starts() >= STARTS_MAX) {
-            end(session, organisation, job, stored -> stored.failed("job.gave-up", "", clock.millis()));
+            endings.end(session, organisation, job, stored -> stored.failed("job.gave-up", "", clock.millis()));
         } else {
             job.waitsAgain();
         }
@@ -116,8 +102,8 @@ public class JobLedger {
     }
 
     private Job begun(OrganisationId organisation, Job job) {
-        dropFile(organisation, job);
-        job.started(OrganisationId.random(chance).value(), clock.millis());
+        endings.dropFile(organisation, job);
+        job.started(ids.next(), clock.millis());
         job.leasedBy(node, clock.millis() + LEASE.toMillis());
         return job;
     }
@@ -143,10 +129,10 @@ public class JobLedger {
             Optional<Job> job = same(session, run);
             job.ifPresent(stored -> {
                 if (ending.file().isEmpty()) {
-                    dropFile(organisation, stored);
+                    endings.dropFile(organisation, stored);
                 }
                 stored.finished(ending, now, until);
-                publishEnd(session, stored);
+                endings.publishEnd(session, stored);
             });
             return job.isPresent();
         });
@@ -165,7 +151,7 @@ public class JobLedger {
     private boolean end(OrganisationId organisation, Job run, Consumer<Job> as) {
         return databases.of(organisation, session -> {
             Optional<Job> job = same(session, run);
-            job.ifPresent(stored -> end(session, organisation, stored, as));
+            job.ifPresent(stored -> endings.end(session, organisation, stored, as));
             return job.isPresent();
         });
     }
@@ -176,29 +162,6 @@ public class JobLedger {
                 .filter(stored -> stored.isStartOf(run));
     }
 
-    private void end(Session session, OrganisationId organisation, Job job, Consumer<Job> as) {
-        as.accept(job);
-        if (job.state() == Job.State.FAILED) {
-            publishEnd(session, job);
-        }
-        dropFile(organisation, job);
-        works.of(job.kind()).givenUp(session, job.parameters());
-    }
-
-    private void publishEnd(Session session, Job job) {
-        events.publish(
-                session,
-                new JobEnded(job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
-    }
-
-    private void dropFile(OrganisationId organisation, Job job) {
-        String name = job.resultFile();
-        if (name != null) {
-            folder.delete(organisation, name);
-            job.emptied();
-        }
-    }
-
     /** Deletes the organisation's expired results. */
     void sweep(OrganisationId organisation) {
         databases.of(organisation, session -> {
@@ -207,7 +170,7 @@ public class JobLedger {
                             Job.class)
                     .setParameter("now", clock.millis())
                     .list()
-                    .forEach(job -> dropFile(organisation, job));
+                    .forEach(job -> endings.dropFile(organisation, job));
             return true;
         });
     }

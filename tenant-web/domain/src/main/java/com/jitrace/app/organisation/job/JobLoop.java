@@ -1,19 +1,12 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -35,33 +28,21 @@ public class JobLoop implements Runnable {
 
     private final JobQueue queue;
     private final JobLedger ledger;
-    private final JobFolder folder;
-    private final JobHandlers works;
     private final Organisations organisations;
-
-    @Inject
-    private Accounts accounts;
-
-    @Inject
-    private CurrentUser user;
-
-    @Inject
-    private RequestContextController requests;
-
-    @Inject
-    private Clock clock;
+    private final Clock clock;
+    private final JobRunner runner;
 
     private volatile boolean stopping;
     private long sweptAt;
     private long lookedAt;
 
     @Inject
-    JobLoop(JobQueue queue, JobLedger ledger, JobFolder folder, JobHandlers works, Organisations organisations) {
+    JobLoop(JobQueue queue, JobLedger ledger, Organisations organisations, Clock clock, JobRunner runner) {
         this.queue = queue;
         this.ledger = ledger;
-        this.folder = folder;
-        this.works = works;
         this.organisations = organisations;
+        this.clock = clock;
+        this.runner = runner;
     }
 
     /** Finds interrupted jobs; call it before the first job thread starts. */
@@ -126,7 +107,7 @@ public class JobLoop implements Runnable {
             if (job.isPresent()) {
                 // The organisation may have more jobs, so it queues again behind the others.
                 queue.add(organisation);
-                work(organisation, job.get());
+                runner.run(organisation, job.get(), () -> stopping);
             }
         } catch (RuntimeException e) {
             if (!stopping) {
@@ -136,65 +117,6 @@ public class JobLoop implements Runnable {
             }
         } finally {
             queue.over(organisation);
-        }
-    }
-
-    private void work(OrganisationId organisation, Job job) {
-        boolean opened = requests.activate();
-        try {
-            Optional<SignedIn> actor = accounts.byId(job.createdBy());
-            if (actor.isEmpty() || !actor.get().organisation().equals(organisation)) {
-                ledger.fail(organisation, job, "job.nobody", job.createdByName());
-                return;
-            }
-            user.actAs(actor.get(), WorkOrigin.ACCEPTED_JOB);
-            work(actor.get(), job);
-        } finally {
-            if (opened) {
-                requests.deactivate();
-            }
-        }
-    }
-
-    private void work(SignedIn who, Job job) {
-        OrganisationId organisation = who.organisation();
-        JobRun run = new JobRun(
-                job,
-                who,
-                folder.file(organisation, String.valueOf(job.resultFile())),
-                clock,
-                (done, total) -> ledger.progress(organisation, job, done, total));
-        try {
-            JobResult ending = works.of(job.kind()).run(run);
-            if (ending instanceof JobResult.Finished finished) {
-                warnUnless(ledger.finish(organisation, job, finished), job);
-            } else {
-                JobResult.NotDone not = (JobResult.NotDone) ending;
-                warnUnless(ledger.fail(organisation, job, not.code(), not.argument()), job);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (Stopped e) {
-            if (!stopping && !Thread.currentThread().isInterrupted()) {
-                warnUnless(ledger.cancel(organisation, job), job);
-            }
-        } catch (IOException | RuntimeException e) {
-            broken(organisation, job, e);
-        }
-    }
-
-    private void broken(OrganisationId organisation, Job job, Exception why) {
-        if (stopping) {
-            return; // the job is started again after the restart
-        }
-        String reference = UUID.randomUUID().toString().substring(0, 8);
-        LOG.log(Level.SEVERE, "job " + job.id() + " of " + organisation + " failed, reference " + reference, why);
-        warnUnless(ledger.fail(organisation, job, "job.broken", reference), job);
-    }
-
-    private static void warnUnless(boolean written, Job job) {
-        if (!written) {
-            LOG.log(Level.WARNING, "job {0} was taken over by another node before this one had done it", job.id());
         }
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.organisation.key.Sealing;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Takes letters in the caller's transaction on the control database, so that a link and its letter are stored together or not at all. */
@@ -28,14 +27,14 @@ public class MailQueue {
     private final MailSettings settings;
     private final Sealing sealing;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    MailQueue(MailSettings settings, Sealing sealing, Clock clock, RandomGenerator chance) {
+    MailQueue(MailSettings settings, Sealing sealing, Clock clock, Ids ids) {
         this.settings = settings;
         this.sealing = sealing;
         this.clock = clock;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** Whether this installation sends mail. */
@@ -58,7 +57,7 @@ public class MailQueue {
     }
 
     public void add(Session session, String organisationId, Letter letter) {
-        addOnce(session, OrganisationId.random(chance).value(), organisationId, letter, false);
+        addOnce(session, ids.next(), organisationId, letter, false);
     }
 
     /**

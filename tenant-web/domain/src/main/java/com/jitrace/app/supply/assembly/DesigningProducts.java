@@ -7,13 +7,12 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /** Saves the bills of material of a brand's products; every save is a new version, and versions never change. */
 @ApplicationScoped
@@ -33,15 +32,15 @@ public class DesigningProducts {
     private final Catalogue catalogue;
     private final CurrentUser user;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    DesigningProducts(Databases databases, Catalogue catalogue, CurrentUser user, Clock clock, RandomGenerator chance) {
+    DesigningProducts(Databases databases, Catalogue catalogue, CurrentUser user, Clock clock, Ids ids) {
         this.databases = databases;
         this.catalogue = catalogue;
         this.user = user;
         this.clock = clock;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** The newest bill of a product; version 0 when it has none, empty when this brand has no such product. */
@@ -99,7 +98,7 @@ public class DesigningProducts {
                 return new NotSaved("assembly.bill-circle");
             }
             int version = bills.newest(product).map(BillOfMaterial::version).orElse(0) + 1;
-            String id = OrganisationId.random(chance).value();
+            String id = ids.next();
             Bill bill = new Bill(product, version, lines);
             bills.keep(new BillOfMaterial(id, product, version, who.accountId(), clock.millis()), bill);
             return new Saved(bill);

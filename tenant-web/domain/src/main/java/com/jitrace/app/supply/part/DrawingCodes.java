@@ -1,25 +1,24 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.goods.code.BatchRefs;
 import com.jitrace.app.goods.code.CodeList;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Clock;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -56,46 +55,42 @@ public class DrawingCodes {
     /** The supplier has not drawn such a batch. */
     public record Unknown() implements Fetch {}
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Allotments allotments;
     private final Mandates mandates;
-    private final CurrentUser user;
+    private final QuotaReservation reserving;
+    private final CodeList list;
+    private final ReadModel model;
+    private final Accounts accounts;
+    private final Events events;
+    private final SecurityLog log;
+    private final BatchRefs batchRefs;
 
     @Inject
-    private QuotaReservation reserving;
-
-    @Inject
-    private CodeList list;
-
-    @Inject
-    private ReadModel model;
-
-    @Inject
-    private Accounts accounts;
-
-    @Inject
-    private Events events;
-
-    @Inject
-    private SecurityLog log;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    @SuppressWarnings("NullAway.Init")
     DrawingCodes(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
             Allotments allotments,
             Mandates mandates,
-            CurrentUser user) {
-        this.databases = databases;
+            QuotaReservation reserving,
+            CodeList list,
+            ReadModel model,
+            Accounts accounts,
+            Events events,
+            SecurityLog log,
+            BatchRefs batchRefs) {
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.allotments = allotments;
         this.mandates = mandates;
-        this.user = user;
+        this.reserving = reserving;
+        this.list = list;
+        this.model = model;
+        this.accounts = accounts;
+        this.events = events;
+        this.log = log;
+        this.batchRefs = batchRefs;
     }
 
     /**
@@ -107,18 +102,18 @@ public class DrawingCodes {
         if (count < 1 || count > CODES_MAX) {
             return new NotDrawn("part.draw-count", String.format("%,d", CODES_MAX));
         }
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         Optional<Party> own = own(party);
-        Optional<SignedIn> granter = own.flatMap(mine -> databases
-                .of(
+        Optional<SignedIn> granter = own.flatMap(mine -> unitOfWork
+                .inDatabaseOf(
                         mine.tenant(),
                         session -> allotments.find(session, mine.id(), product).map(Allotment::grantedBy))
                 .flatMap(accounts::byId));
         if (own.isEmpty() || granter.isEmpty()) {
             return new NotDrawn("part.unknown", "");
         }
-        String ref = reserving.unusedRef();
-        return databases.of(own.get().tenant(), session -> {
+        String ref = batchRefs.unusedRef();
+        return unitOfWork.inDatabaseOf(own.get().tenant(), session -> {
             reserving.alone(session);
             Optional<Allotment> allotment = allotments.find(session, party, product);
             if (allotment.isEmpty() || !mandates.covers(session, party, product)) {
@@ -133,7 +128,7 @@ public class DrawingCodes {
                 return new NotDrawn(
                         not.code().equals("order.licence") ? "part.draw-licence" : not.code(), not.argument());
             }
-            session.persist(new Draw(ref, allotment.get().id(), count, who.accountId(), clock.millis()));
+            session.persist(new Draw(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
             events.publish(
                     session,
                     new CodesDrawn(ref, who.organisationName(), granter.get().accountId()));
@@ -144,10 +139,10 @@ public class DrawingCodes {
     /** The list of a batch that the signed-in supplier drew. Each download is recorded on both sides, and their number is limited. */
     public Fetch fetch(String ref) {
         Caller.requireRecentFactor();
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         for (Party party : organisations.parties(who.organisation())) {
             if (!party.tenant().equals(party.organisation())) {
-                Fetch fetch = databases.of(party.tenant(), session -> fetch(session, who, party, ref));
+                Fetch fetch = unitOfWork.inDatabaseOf(party.tenant(), session -> fetch(session, who, party, ref));
                 if (fetch instanceof Fetched) {
                     log.record(who, SecurityEvent.Kind.EXPORT, ref + ".csv");
                 }
@@ -182,7 +177,7 @@ public class DrawingCodes {
     }
 
     private Optional<Party> own(String party) {
-        return organisations.parties(user.required().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation()).stream()
                 .filter(found -> found.id().equals(party) && !found.tenant().equals(found.organisation()))
                 .findFirst();
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -11,6 +12,7 @@ import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -71,5 +73,18 @@ class RecallSubjects {
     private static String counted(Ranges.Range range) {
         int first = range.first() + 1;
         return range.count() == 1 ? String.valueOf(first) : first + "–" + (range.last() + 1);
+    }
+
+    /** The lot with this label, unless several have it; otherwise the unit with this SSCC or id. */
+    Optional<Scope> named(Session session, String label) {
+        List<ProductionLot> found = lots.labelled(session, label);
+        return found.size() == 1
+                ? Optional.<Scope>of(new Scope.OfLot(found.get(0).id()))
+                : units.unit(session, label).map(Scope.OfUnit::new);
+    }
+
+    /** The GTIN of a product; empty when the brand has none with this id. */
+    Optional<String> gtin(Session session, String product) {
+        return catalogue.find(session, product).map(Product::gtin);
     }
 }

@@ -1,17 +1,10 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.lot.ProductionLot;
-import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.Question;
-import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -57,30 +50,21 @@ public class Recalling {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final ReadModel model;
-    private final TwoPersons persons;
     private final RecallSubjects subjects;
-    private final Lots lots;
-    private final UnitLabels units;
-    private final Documents documents;
+    private final RecallRequests requests;
 
     @Inject
     Recalling(
             UnitOfWork unitOfWork,
             Organisations organisations,
             ReadModel model,
-            TwoPersons persons,
             RecallSubjects subjects,
-            Lots lots,
-            UnitLabels units,
-            Documents documents) {
+            RecallRequests requests) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.model = model;
-        this.persons = persons;
         this.subjects = subjects;
-        this.lots = lots;
-        this.units = units;
-        this.documents = documents;
+        this.requests = requests;
     }
 
     /** The effect that a recall with this scope would have now; empty when this brand has no such goods on the chain. */
@@ -92,25 +76,17 @@ public class Recalling {
      * The production lot with this label, or the case or pallet with this SSCC or id; empty when there is none, or when several lots have the label.
      */
     public Optional<Scope> named(String lotOrUnit) {
-        String tidy = lotOrUnit.trim();
-        return unitOfWork.inOwnDatabase(session -> {
-            List<ProductionLot> found = lots.labelled(session, tidy);
-            return found.size() == 1
-                    ? Optional.<Scope>of(new Scope.OfLot(found.get(0).id()))
-                    : units.unit(session, tidy).map(Scope.OfUnit::new);
-        });
+        return unitOfWork.inOwnDatabase(session -> subjects.named(session, lotOrUnit.trim()));
+    }
+
+    /** The GTIN of a product, with which its recall is confirmed; empty when this brand has no such product. */
+    public Optional<String> gtin(String product) {
+        return unitOfWork.inOwnDatabase(session -> subjects.gtin(session, product));
     }
 
     /** Requests a recall. */
     public Asking ask(Scope scope, RecallNotice notice) {
-        return ask("recall", scope, session -> words(session, notice));
-    }
-
-    private CanonicalJson words(Session session, RecallNotice notice) {
-        return CanonicalJson.EMPTY
-                .with(NOTICE, documents.storeDocument(session, notice.json()))
-                .with("reason", notice.inEveryLanguage(RecallNotice::reason))
-                .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
+        return ask("recall", scope, session -> requests.words(session, notice));
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
@@ -128,11 +104,9 @@ public class Recalling {
             if (effects.size() < scopes.size()) {
                 return new NotAsked("recall.unknown-goods");
             }
-            CanonicalJson words = words(session, notice);
+            CanonicalJson words = requests.words(session, notice);
             List<String> approvals = IntStream.range(0, scopes.size())
-                    .mapToObj(i -> question(
-                            "recall", session, scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
-                    .map(question -> persons.ask(session, question).id())
+                    .mapToObj(i -> requests.ask(session, "recall", scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
                     .toList();
             occasion.asked(session, approvals);
             return new AskedTogether(approvals);
@@ -141,10 +115,6 @@ public class Recalling {
 
     private static CanonicalJson content(CanonicalJson words, String party, Effect effect, Scope scope) {
         return words.with(BRAND_PARTY, party).with("items", effect.items()).with(SCOPE, Scope.write(scope));
-    }
-
-    private Question question(String kind, Session session, Scope scope, CanonicalJson content) {
-        return new Question(kind, subjects.subject(session, scope), content);
     }
 
     /** Requests the lifting of a recall. */
@@ -161,8 +131,7 @@ public class Recalling {
                 return new NotAsked("recall.unknown-goods");
             }
             CanonicalJson content = content(words.apply(session), party, effect.get(), scope);
-            ApprovalRequest request = persons.ask(session, question(kind, session, scope, content));
-            return new Asked(request.id(), effect.get());
+            return new Asked(requests.ask(session, kind, scope, content), effect.get());
         });
     }
 
@@ -179,12 +148,7 @@ public class Recalling {
 
     /** The requests for a recall, or for its end, that wait for a second administrator; newest first. */
     public List<Requested> waiting() {
-        return persons.all().stream()
-                .filter(request ->
-                        request.isWaiting() && List.of("recall", "recall.lift").contains(request.kind()))
-                .map(request ->
-                        new Requested(request.kind(), request.subject(), request.askedByName(), request.askedAt()))
-                .toList();
+        return requests.waiting();
     }
 
     /** The brand's recalls, newest first. */

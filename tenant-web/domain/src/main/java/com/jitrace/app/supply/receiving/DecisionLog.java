@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -24,7 +24,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 import org.hibernate.query.Query;
@@ -53,15 +52,15 @@ class DecisionLog {
 
     private final Outbox outbox;
     private final Clock clock;
-    private final RandomGenerator chance;
     private final Documents documents;
+    private final Ids ids;
 
     @Inject
-    DecisionLog(Outbox outbox, Clock clock, RandomGenerator chance, Documents documents) {
+    DecisionLog(Outbox outbox, Clock clock, Documents documents, Ids ids) {
         this.outbox = outbox;
         this.clock = clock;
-        this.chance = chance;
         this.documents = documents;
+        this.ids = ids;
     }
 
     /**
@@ -72,7 +71,7 @@ class DecisionLog {
      */
     GateScan enter(Session session, ReceivingGate gate, String brandParty, SignedIn who, Entry entry) {
         DecisionRecord verdict = new DecisionRecord(
-                OrganisationId.random(chance).value(),
+                ids.next(),
                 gate.id(),
                 gate.decisions() + 1,
                 entry.scan(),
@@ -107,7 +106,7 @@ class DecisionLog {
 
     /** The scan of a decision that a person takes about something that was scanned before. */
     DecisionRecord.Scan later(String seen, String measured) {
-        return new DecisionRecord.Scan(OrganisationId.random(chance).value(), seen, measured, clock.millis());
+        return new DecisionRecord.Scan(ids.next(), seen, measured, clock.millis());
     }
 
     private static String subject(Entry entry) {

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.hold.PartHold;
@@ -14,7 +14,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Holds parts back because of their quality, and lifts holds. */
@@ -25,14 +24,14 @@ public class HoldingParts {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    HoldingParts(Databases databases, CurrentUser user, Clock clock, RandomGenerator chance) {
+    HoldingParts(Databases databases, CurrentUser user, Clock clock, Ids ids) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** Holds parts back and returns the hold's id; empty when the target or the reason is invalid. */
@@ -51,7 +50,7 @@ public class HoldingParts {
 
     /** The same in the caller's transaction; the caller has checked the target and the reason. */
     public String hold(Session session, SignedIn who, PartHold.Target target, String reason) {
-        PartHold hold = new PartHold(OrganisationId.random(chance).value(), target, reason, who, clock.millis());
+        PartHold hold = new PartHold(ids.next(), target, reason, who, clock.millis());
         session.persist(hold);
         return hold.id();
     }

@@ -16,21 +16,21 @@ class ManagingKeysTest {
             TestOrganisation.partner(APPLICATION, "Keys").person(Role.DISTRIBUTOR);
 
     private final ManagingKeys keys = APPLICATION.the(ManagingKeys.class);
-    private final Accounts accounts = APPLICATION.the(Accounts.class);
+    private final ApiKeys apiKeys = APPLICATION.the(ApiKeys.class);
 
     @Test
     void aReplacedKeyWorksBesideItsSuccessorForAWeek() {
         String old = create(ADMIN);
         ManagingKeys.Key listed = newest(ADMIN);
         assertThat(listed.usedAt()).isZero();
-        accounts.byApiKey(old);
+        apiKeys.holder(old);
         assertThat(newest(ADMIN).usedAt()).isEqualTo(APPLICATION.clock().millis());
         String next = APPLICATION.as(ADMIN, () -> keys.rotate(listed.id())).orElseThrow();
         assertThat(APPLICATION.as(ADMIN, () -> keys.rotate(listed.id()))).isEmpty();
-        assertThat(accounts.byApiKey(old)).isPresent().isEqualTo(accounts.byApiKey(next));
+        assertThat(apiKeys.holder(old)).isPresent().isEqualTo(apiKeys.holder(next));
         APPLICATION.clock().move(ManagingKeys.OVERLAP);
-        assertThat(accounts.byApiKey(old)).isEmpty();
-        assertThat(accounts.byApiKey(next)).isPresent();
+        assertThat(apiKeys.holder(old)).isEmpty();
+        assertThat(apiKeys.holder(next)).isPresent();
     }
 
     @Test
@@ -44,9 +44,9 @@ class ManagingKeysTest {
                 .isInstanceOf(NotAllowed.class);
         assertThat(APPLICATION.as(ADMIN, () -> keys.rotate(id))).isEmpty();
         TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, () -> keys.revokeAny(id));
-        assertThat(accounts.byApiKey(key)).isPresent();
+        assertThat(apiKeys.holder(key)).isPresent();
         APPLICATION.as(ADMIN, () -> keys.revokeAny(id));
-        assertThat(accounts.byApiKey(key)).isEmpty();
+        assertThat(apiKeys.holder(key)).isEmpty();
     }
 
     @Test

@@ -147,7 +147,7 @@ class FactorsIT {
     void anOldSessionAddsNoFirstFactorAndBadAnswersAreRefused() {
         Tab tab = newcomer("old@factors");
         for (String answer : List.of("", "{}", "null", "{\"rawId\":\"AA\",\"response\":{}}")) {
-            assertThat(showing.signIn(answer)).isEmpty();
+            assertThat(APPLICATION.the(SigningInByPasskey.class).signIn(answer)).isEmpty();
             assertThat(tab.does(() -> factors.addPasskey("Key", answer)))
                     .isInstanceOf(ManagingFactors.NotChanged.class);
         }

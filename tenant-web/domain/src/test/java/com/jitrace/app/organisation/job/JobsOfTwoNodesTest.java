@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -136,11 +136,10 @@ class JobsOfTwoNodesTest {
     private JobLedger node(String digit) {
         return new JobLedger(
                         DATABASES,
-                        APPLICATION.the(JobHandlers.class),
-                        APPLICATION.the(JobFolder.class),
                         clock,
-                        new SecureRandom())
-                .with(APPLICATION.the(Events.class), new WebNode(digit.repeat(32)));
+                new WebNode(digit.repeat(32)),
+                APPLICATION.the(JobEndings.class),
+                APPLICATION.the(Ids.class));
     }
 
     private void order() {

@@ -3,11 +3,7 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.governance.Admission;
 import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,21 +16,19 @@ import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.random.RandomGenerator;
 
 /** Fills a new installation with demo data: an operator, a brand, a distributor, products, codes and their journeys. */
 @ApplicationScoped
 public class DemoSeeding {
     private static final Logger LOG = Logger.getLogger(DemoSeeding.class.getName());
     private static final long LICENSED_CODES = 100_000;
-    private static final Duration VALID = Duration.ofDays(365);
+    static final Duration VALID = Duration.ofDays(365);
     private static final long FINAL_MILLIS_MAX = 60_000;
     private static final long ASK_AGAIN_MILLIS = 100;
 
@@ -43,43 +37,41 @@ public class DemoSeeding {
     static final String DISTRIBUTOR = "Nordlicht Handel";
 
     private final Organisations organisations;
-    private final Accounts accounts;
     private final Admission admission;
     private final Outbox outbox;
     private final DemoJourney journey;
-
-    @Inject
-    private DemoParts parts;
-
-    @Inject
-    private DemoPlace place;
-
-    @Inject
-    private Proposals proposals;
-
-    @Inject
-    private CurrentUser user;
-
-    @Inject
-    private RequestContextController requests;
-
-    @Inject
-    private ChainGateway chain;
-
-    @Inject
-    private Clock clock;
-
-    @Inject
-    private RandomGenerator chance;
+    private final DemoParts parts;
+    private final DemoPlace place;
+    private final Proposals proposals;
+    private final RequestContextController requests;
+    private final ChainGateway chain;
+    private final Clock clock;
+    private final DemoAccounts accounts;
 
     @Inject
     DemoSeeding(
-            Organisations organisations, Accounts accounts, Admission admission, Outbox outbox, DemoJourney journey) {
+            Organisations organisations,
+            Admission admission,
+            Outbox outbox,
+            DemoJourney journey,
+            DemoParts parts,
+            DemoPlace place,
+            Proposals proposals,
+            RequestContextController requests,
+            ChainGateway chain,
+            Clock clock,
+            DemoAccounts accounts) {
         this.organisations = organisations;
-        this.accounts = accounts;
         this.admission = admission;
         this.outbox = outbox;
         this.journey = journey;
+        this.parts = parts;
+        this.place = place;
+        this.proposals = proposals;
+        this.requests = requests;
+        this.chain = chain;
+        this.clock = clock;
+        this.accounts = accounts;
     }
 
     /** Creates the demo data unless the file lists them already; an interrupted run continues where it stopped. */
@@ -100,7 +92,7 @@ public class DemoSeeding {
                 DemoJourney.Cast cast = new DemoJourney.Cast(
                         organisations.named(BRAND).orElseThrow().id(),
                         organisations.named(DISTRIBUTOR).orElseThrow().id());
-                parts.make(demo, cast, this::as, new Waiting());
+                parts.make(demo, cast, accounts::as, new Waiting());
                 demo.write();
                 LOG.log(Level.INFO, "so are its parts");
             }
@@ -127,8 +119,8 @@ public class DemoSeeding {
 
     private void seed(DemoFile demo) {
         Organisation operator = organisations.register(Organisation.Kind.OPERATOR, OPERATOR, null, "");
-        account(demo, operator.id(), "operator", Set.of(Role.OPERATOR));
-        account(demo, operator.id(), "operator-2", Set.of(Role.OPERATOR));
+        accounts.open(demo, operator.id(), "operator", Set.of(Role.OPERATOR));
+        accounts.open(demo, operator.id(), "operator-2", Set.of(Role.OPERATOR));
         demo.write();
         proposeAndApprove(operator.id(), () -> admission.foundOperator(OPERATOR));
         if (organisations.named(BRAND).isEmpty()) {
@@ -141,25 +133,25 @@ public class DemoSeeding {
                             : Optional.of(admission.proposeBrand(newcomer, new Admission.First("", "", ""), grant)));
         }
         Organisation brand = organisations.named(BRAND).orElseThrow();
-        account(demo, brand.id(), "brand-admin", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
-        account(demo, brand.id(), "brand-admin-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
-        account(demo, brand.id(), "brand-user", Set.of(Role.BRAND_USER));
-        account(demo, brand.id(), "brand-clerk", Set.of(Role.CLERK));
-        account(demo, brand.id(), "auditor", Set.of(Role.AUDITOR));
+        accounts.open(demo, brand.id(), "brand-admin", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
+        accounts.open(demo, brand.id(), "brand-admin-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
+        accounts.open(demo, brand.id(), "brand-user", Set.of(Role.BRAND_USER));
+        accounts.open(demo, brand.id(), "brand-clerk", Set.of(Role.CLERK));
+        accounts.open(demo, brand.id(), "auditor", Set.of(Role.AUDITOR));
         Organisation distributor = organisations.register(Organisation.Kind.PARTNER, DISTRIBUTOR, null, "");
-        account(demo, distributor.id(), "distributor", Set.of(Role.DISTRIBUTOR));
-        account(demo, distributor.id(), "supplier", Set.of(Role.SUPPLIER));
-        account(demo, distributor.id(), "clerk", Set.of(Role.CLERK));
+        accounts.open(demo, distributor.id(), "distributor", Set.of(Role.DISTRIBUTOR));
+        accounts.open(demo, distributor.id(), "supplier", Set.of(Role.SUPPLIER));
+        accounts.open(demo, distributor.id(), "clerk", Set.of(Role.CLERK));
         proposeAndApprove(operator.id(), () -> admission.admitPartner(brand.id(), distributor.id()));
-        journey.travel(demo, new DemoJourney.Cast(brand.id(), distributor.id()), this::as, new Waiting());
-        keys(demo);
+        journey.travel(demo, new DemoJourney.Cast(brand.id(), distributor.id()), accounts::as, new Waiting());
+        accounts.issueKeys(demo);
         demo.write();
     }
 
     /** Makes a proposal as one operator and signs it as the second one, for chains that need two signatures. */
     private void proposeAndApprove(OrganisationId home, Supplier<Optional<Proposals.Stands>> proposal) {
-        as("operator@demo", proposal);
-        as("operator-2@demo", () -> {
+        accounts.as("operator@demo", proposal);
+        accounts.as("operator-2@demo", () -> {
             for (Proposals.View view : proposals.all()) {
                 if (view.state() == Proposal.State.OPEN
                         && proposals.approve(view.id()) instanceof Proposals.NotTaken not) {
@@ -169,31 +161,6 @@ public class DemoSeeding {
             proposals.all().stream().filter(p -> p.outboxId() > 0).forEach(p -> awaitFinal(home, p.outboxId()));
             return true;
         });
-    }
-
-    private void account(DemoFile demo, OrganisationId organisation, String role, Set<Role> roles) {
-        if (demo.signIn(role).isPresent()) {
-            return;
-        }
-        byte[] secret = new byte[12];
-        chance.nextBytes(secret);
-        String password = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        String login = role + "@demo";
-        demo.signIns.add(new DemoFile.SignIn(role, login, password));
-        demo.write();
-        accounts.open(organisation, login, "Demo " + role, password, roles);
-    }
-
-    private void keys(DemoFile demo) {
-        for (DemoFile.SignIn signIn : demo.signIns) {
-            demo.keys.add(new DemoFile.Key(signIn.role(), accounts.issueApiKey(signIn.user(), "demo", VALID)));
-        }
-    }
-
-    private <T> T as(String login, Supplier<T> work) {
-        SignedIn actor = accounts.byLogin(login).orElseThrow();
-        user.actAs(actor, WorkOrigin.ACCEPTED_JOB);
-        return work.get();
     }
 
     private void awaitFinal(OrganisationId organisation, long row) {

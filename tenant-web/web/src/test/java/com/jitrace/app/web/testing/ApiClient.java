@@ -3,6 +3,7 @@ package com.jitrace.app.web.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.ApiKeys;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
 import jakarta.json.JsonObject;
@@ -35,7 +36,7 @@ public final class ApiClient {
     /** Has a new API key of this person. */
     public static ApiClient of(SignedIn person) {
         Accounts accounts = TestApplication.running().the(Accounts.class);
-        String key = accounts.issueApiKey(accounts.login(person.accountId()), "test", Duration.ofDays(365));
+        String key = TestApplication.running().the(ApiKeys.class).issue(accounts.login(person.accountId()), "test", Duration.ofDays(365));
         return VISITOR.with("Authorization", "Bearer " + key);
     }
 

@@ -11,6 +11,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.signin.ChosenTheme;
+import com.jitrace.app.web.security.signin.PasskeySignIn;
 import com.jitrace.app.web.security.signin.SigningIn;
 import com.jitrace.chain.gateway.Standstill;
 import jakarta.enterprise.context.RequestScoped;
@@ -38,19 +39,24 @@ public class Shell {
 
     private final CurrentUser user;
     private final SigningIn desk;
+    private final ChainAvailability entrance;
+    private final WebSettings settings;
+    private final PasskeySignIn passkeySignIn;
     private @Nullable Texts texts;
     private String notice = "";
 
     @Inject
-    private ChainAvailability entrance;
-
-    @Inject
-    private WebSettings settings;
-
-    @Inject
-    Shell(CurrentUser user, SigningIn desk) {
+    Shell(
+            CurrentUser user,
+            SigningIn desk,
+            ChainAvailability entrance,
+            WebSettings settings,
+            PasskeySignIn passkeySignIn) {
         this.user = user;
         this.desk = desk;
+        this.entrance = entrance;
+        this.settings = settings;
+        this.passkeySignIn = passkeySignIn;
     }
 
     /** A fault with the client id of its field, or "". */
@@ -209,7 +215,7 @@ public class Shell {
 
     @Nullable
     String signInWithPasskey(String answer) {
-        return desk.withPasskey(request(), response(), answer) ? start() : refuse(say("factors.passkey-refused"));
+        return passkeySignIn.signIn(request(), response(), answer) ? start() : refuse(say("factors.passkey-refused"));
     }
 
     Optional<String> signIn(String name, String password) {

@@ -1,9 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.supply.recall.Effect;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
@@ -37,11 +34,7 @@ public class RecallsPage {
     private final Recalling recalling;
     private final Phrases phrases;
     private final RecallWordsForm words;
-    private final CurrentUser user;
     private final Shell shell;
-
-    @Inject
-    private Catalogue catalogue;
 
     private String product = "";
     private String batch = "";
@@ -54,11 +47,10 @@ public class RecallsPage {
     private @Nullable Effect effect;
 
     @Inject
-    RecallsPage(Recalling recalling, Phrases phrases, RecallWordsForm words, CurrentUser user, Shell shell) {
+    RecallsPage(Recalling recalling, Phrases phrases, RecallWordsForm words, Shell shell) {
         this.recalling = recalling;
         this.phrases = phrases;
         this.words = words;
-        this.user = user;
         this.shell = shell;
     }
 
@@ -120,9 +112,7 @@ public class RecallsPage {
             return lotOrUnit.trim();
         }
         return batch.isEmpty()
-                ? catalogue
-                        .find(user.required().organisation(), product)
-                        .map(Product::gtin)
+                ? recalling.gtin(product)
                         .orElse("")
                 : batch;
     }

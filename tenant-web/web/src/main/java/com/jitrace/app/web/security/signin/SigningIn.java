@@ -1,8 +1,6 @@
 package com.jitrace.app.web.security.signin;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.factor.Assurances;
-import com.jitrace.app.organisation.factor.ShowingFactors;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.Sessions;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -36,12 +34,6 @@ public class SigningIn {
     private final AnonymousRateLimits strangers;
 
     @Inject
-    private ShowingFactors factors;
-
-    @Inject
-    private Assurances assurances;
-
-    @Inject
     SigningIn(SecurityContext security, Sessions sessions, SignInDelay delay, AnonymousRateLimits strangers) {
         this.security = security;
         this.sessions = sessions;
@@ -64,17 +56,6 @@ public class SigningIn {
         delay.throwIfBusy();
         strangers.signIns().tried(ClientAddress.of(request));
         return delay.seconds() > 0 ? new Wait(delay.seconds()) : new Wrong();
-    }
-
-    /** A passkey is both factors: the device, and what unlocks it. It cannot be guessed, so it is never delayed. */
-    public boolean withPasskey(HttpServletRequest request, HttpServletResponse response, String answer) {
-        boolean welcome = factors.signIn(answer)
-                .filter(who -> admit(request, response, who))
-                .isPresent();
-        if (welcome) {
-            assurances.confirm(Sessions.name(request));
-        }
-        return welcome;
     }
 
     boolean admit(HttpServletRequest request, HttpServletResponse response, SignedIn who) {

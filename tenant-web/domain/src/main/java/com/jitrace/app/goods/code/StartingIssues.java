@@ -1,0 +1,39 @@
+package com.jitrace.app.goods.code;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import org.hibernate.Session;
+
+/** Stores an order of codes with the key of its batch, and starts the job that issues them. */
+@ApplicationScoped
+class StartingIssues {
+    private final Jobs jobs;
+    private final Keyring keyring;
+    private final Clock clock;
+
+    @Inject
+    StartingIssues(Jobs jobs, Keyring keyring, Clock clock) {
+        this.jobs = jobs;
+        this.keyring = keyring;
+        this.clock = clock;
+    }
+
+    OrderingCodes.Ordered start(Session session, SignedIn who, CodeBatch batch) {
+        String ref = batch.ref();
+        Job job = jobs.startFor(
+                session,
+                who,
+                new JobRequest(
+                        IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
+        byte[] wrapped = keyring.wrapBatchKey(session, who.organisation(), ref, keyring.newBatchKey());
+        session.persist(batch.ordered(job.id(), wrapped, who.accountId(), clock.millis()));
+        return new OrderingCodes.Ordered(ref, job.id());
+    }
+}

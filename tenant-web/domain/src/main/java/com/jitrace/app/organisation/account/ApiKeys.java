@@ -1,0 +1,87 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.background.BackgroundExecutor;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/** Stores API keys, and finds the account of a key. The calling use case has checked the permission. */
+@ApplicationScoped
+public class ApiKeys {
+    private static final Duration KEY_USE_NOTED_EACH = Duration.ofMinutes(1);
+
+    private final Databases databases;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final Ids ids;
+    private final BackgroundExecutor background;
+
+    @Inject
+    ApiKeys(Databases databases, Clock clock, RandomGenerator random, Ids ids, BackgroundExecutor background) {
+        this.databases = databases;
+        this.clock = clock;
+        this.random = random;
+        this.ids = ids;
+        this.background = background;
+    }
+
+    /** Creates an API key with all permissions of an account, for the start of an installation. The key cannot be shown again. */
+    public String issue(String login, String label, Duration validFor) {
+        return databases.control(session -> {
+            Account account = Accounts.byLogin(session, login)
+                    .orElseThrow(() -> new IllegalArgumentException("there is no account " + login));
+            return add(session, account.id(), new KeyRequest(label, Set.of(Scope.ALL), validFor));
+        });
+    }
+
+    String add(Session session, String accountId, KeyRequest wish) {
+        String key = "jtk_" + Secrets.random(random);
+        String id = ids.next();
+        session.persist(new ApiKey(Secrets.sha256(key), id, accountId, wish, clock.millis()));
+        return key;
+    }
+
+    /** The account of an API key, if the key is neither expired nor revoked and the account is not disabled. */
+    public Optional<KeyHolder> holder(String key) {
+        return databases.control(session -> Optional.ofNullable(session.find(ApiKey.class, Secrets.sha256(key)))
+                .filter(found -> found.validAt(clock.millis()))
+                .flatMap(found -> Optional.of(session.find(Account.class, found.accountId()))
+                        .filter(account -> !account.disabled())
+                        .map(account -> {
+                            noteUse(found);
+                            return new KeyHolder(Accounts.describe(session, account), found.scopes());
+                        })));
+    }
+
+    private void noteUse(ApiKey key) {
+        long now = clock.millis();
+        if (now - key.usedAt() >= KEY_USE_NOTED_EACH.toMillis()) {
+            databases.afterCommit(() -> background.execute(() -> databases.control(
+                    session -> session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
+                            .setParameter("now", now)
+                            .setParameter("hash", key.hash())
+                            .executeUpdate())));
+        }
+    }
+
+    /** Returns the secret of the successor; the key itself works for {@code overlap} at most. */
+    String replace(Session session, ApiKey key, Duration overlap) {
+        return add(session, key.accountId(), key.replace(clock.millis(), overlap));
+    }
+
+    void revoke(ApiKey key) {
+        key.revoke(clock.millis());
+    }
+
+    boolean isValid(ApiKey key) {
+        return key.validAt(clock.millis());
+    }
+}

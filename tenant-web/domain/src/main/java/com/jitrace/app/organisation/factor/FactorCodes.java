@@ -1,0 +1,89 @@
+package com.jitrace.app.organisation.factor;
+
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/** Makes and checks the second factors that are typed: the codes of apps, and recovery codes. */
+@ApplicationScoped
+class FactorCodes {
+    private static final String SEALED_AS = "app secret";
+
+    private final UnitOfWork unitOfWork;
+    private final Sealing sealing;
+    private final WrongTries tries;
+    private final RandomGenerator random;
+
+    @Inject
+    FactorCodes(UnitOfWork unitOfWork, Sealing sealing, WrongTries tries, RandomGenerator random) {
+        this.unitOfWork = unitOfWork;
+        this.sealing = sealing;
+        this.tries = tries;
+        this.random = random;
+    }
+
+    String newAppSecret() {
+        return AppCodes.newSecret(random);
+    }
+
+    /** An app for the signed-in person, not stored yet; empty when the code does not show that the app has the secret. */
+    Optional<Factor> newApp(String label, String secret, String code) {
+        String own = unitOfWork.user().accountId();
+        Optional<Long> step = AppCodes.isSecret(secret)
+                ? AppCodes.step(secret, RecoveryCodes.tidy(code), unitOfWork.now())
+                : Optional.empty();
+        if (step.isEmpty()) {
+            return Optional.empty();
+        }
+        Factor app = new Factor(
+                Secrets.sha256(own + " app " + secret),
+                own,
+                Factor.Kind.APP,
+                label.strip(),
+                sealing.seal(SEALED_AS, own, secret));
+        app.use(step.get(), unitOfWork.now());
+        return Optional.of(app);
+    }
+
+    /** Replaces the signed-in person's recovery codes; the new ones cannot be shown again. */
+    List<String> renewRecoveryCodes(Session session) {
+        return RecoveryCodes.renew(session, unitOfWork.user().accountId(), random);
+    }
+
+    /** Counts a try of the signed-in person; false when it comes too soon after wrong ones. */
+    boolean takeTry() {
+        return tries.take(triesName(), "") == 0;
+    }
+
+    /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
+    Optional<Factor> use(String typed) {
+        String own = unitOfWork.user().accountId();
+        Optional<Factor> shown = unitOfWork.inControlDatabase(session -> Factor.of(session, own).stream()
+                .filter(one -> use(session, one, RecoveryCodes.tidy(typed)))
+                .findFirst());
+        shown.ifPresent(one -> tries.forgive(triesName(), ""));
+        return shown;
+    }
+
+    private String triesName() {
+        return "factor " + unitOfWork.user().accountId();
+    }
+
+    private boolean use(Session session, Factor factor, String code) {
+        if (factor.kind() == Factor.Kind.RECOVERY && factor.id().equals(RecoveryCodes.id(factor.accountId(), code))) {
+            session.remove(factor);
+            return true;
+        }
+        return factor.kind() == Factor.Kind.APP
+                && AppCodes.step(sealing.open(SEALED_AS, factor.accountId(), factor.material()), code, unitOfWork.now())
+                        .map(step -> factor.use(step, unitOfWork.now()))
+                        .orElse(false);
+    }
+}

@@ -1,0 +1,81 @@
+package com.jitrace.app.organisation.job;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Runs one job with its handler, and stores how it ended. */
+@ApplicationScoped
+class JobRunner {
+    private static final Logger LOG = Logger.getLogger(JobRunner.class.getName());
+
+    private final JobLedger ledger;
+    private final JobFolder folder;
+    private final JobHandlers handlers;
+    private final JobOwners owners;
+    private final Clock clock;
+
+    @Inject
+    JobRunner(JobLedger ledger, JobFolder folder, JobHandlers handlers, JobOwners owners, Clock clock) {
+        this.ledger = ledger;
+        this.folder = folder;
+        this.handlers = handlers;
+        this.owners = owners;
+        this.clock = clock;
+    }
+
+    /** @param stopping whether the application stops; a job that fails then is started again after the restart */
+    void run(OrganisationId organisation, Job job, BooleanSupplier stopping) {
+        if (!owners.runAsOwner(organisation, job, owner -> work(owner, job, stopping))) {
+            ledger.fail(organisation, job, "job.nobody", job.createdByName());
+        }
+    }
+
+    private void work(SignedIn who, Job job, BooleanSupplier stopping) {
+        OrganisationId organisation = who.organisation();
+        JobRun run = new JobRun(
+                job,
+                who,
+                folder.file(organisation, String.valueOf(job.resultFile())),
+                clock,
+                (done, total) -> ledger.progress(organisation, job, done, total));
+        try {
+            JobResult ending = handlers.of(job.kind()).run(run);
+            if (ending instanceof JobResult.Finished finished) {
+                warnUnless(ledger.finish(organisation, job, finished), job);
+            } else {
+                JobResult.NotDone not = (JobResult.NotDone) ending;
+                warnUnless(ledger.fail(organisation, job, not.code(), not.argument()), job);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Stopped e) {
+            if (!stopping.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+                warnUnless(ledger.cancel(organisation, job), job);
+            }
+        } catch (IOException | RuntimeException e) {
+            if (!stopping.getAsBoolean()) {
+                broken(organisation, job, e);
+            }
+        }
+    }
+
+    private void broken(OrganisationId organisation, Job job, Exception why) {
+        String reference = UUID.randomUUID().toString().substring(0, 8);
+        LOG.log(Level.SEVERE, "job " + job.id() + " of " + organisation + " failed, reference " + reference, why);
+        warnUnless(ledger.fail(organisation, job, "job.broken", reference), job);
+    }
+
+    private static void warnUnless(boolean written, Job job) {
+        if (!written) {
+            LOG.log(Level.WARNING, "job {0} was taken over by another node before this one had done it", job.id());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.organisation.approval.Question;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.sync.document.Documents;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Stores requests for recalls, and for their lifting, until a second administrator decides. */
+@ApplicationScoped
+class RecallRequests {
+    private final TwoPersons persons;
+    private final Documents documents;
+    private final RecallSubjects subjects;
+
+    @Inject
+    RecallRequests(TwoPersons persons, Documents documents, RecallSubjects subjects) {
+        this.persons = persons;
+        this.documents = documents;
+        this.subjects = subjects;
+    }
+
+    /** Stores the notice, and returns what a request says of it. */
+    CanonicalJson words(Session session, RecallNotice notice) {
+        return CanonicalJson.EMPTY
+                .with(Recalling.NOTICE, documents.storeDocument(session, notice.json()))
+                .with("reason", notice.inEveryLanguage(RecallNotice::reason))
+                .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
+    }
+
+    /** Returns the id of the request. */
+    String ask(Session session, String kind, Scope scope, CanonicalJson content) {
+        return persons.ask(session, new Question(kind, subjects.subject(session, scope), content))
+                .id();
+    }
+
+    List<Recalling.Requested> waiting() {
+        return persons.all().stream()
+                .filter(request ->
+                        request.isWaiting() && List.of("recall", "recall.lift").contains(request.kind()))
+                .map(request ->
+                        new Recalling.Requested(request.kind(), request.subject(), request.askedByName(), request.askedAt()))
+                .toList();
+    }
+}

@@ -1,0 +1,148 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads what an organisation's database says of traced goods; stops that it may not see are sealed. */
+@ApplicationScoped
+class TraceReader {
+    private final Databases databases;
+    private final ReadModel model;
+    private final Catalogue catalogue;
+    private final CodeLookup codeLookup;
+    private final Lots lots;
+
+    @Inject
+    TraceReader(Databases databases, ReadModel model, Catalogue catalogue, CodeLookup codeLookup, Lots lots) {
+        this.databases = databases;
+        this.model = model;
+        this.catalogue = catalogue;
+        this.codeLookup = codeLookup;
+        this.lots = lots;
+    }
+
+    /** The journey of the first of these items. */
+    List<ItemEvent> journey(OrganisationId self, Origin.Stretch items) {
+        return databases.of(self, session -> model.journey(session, items.ref(), items.span().first()));
+    }
+
+    /** The items whose codes this brand issued. */
+    List<Origin.Stretch> issuedBy(OrganisationId brand, List<Origin.Stretch> items) {
+        return databases.of(
+                brand,
+                session -> items.stream()
+                        .filter(some -> model.batch(session, some.ref()).isPresent())
+                        .toList());
+    }
+
+    Trace trace(OrganisationId self, Origin origin, Walk.Neighbours neighbours) {
+        Walk walk = Walk.from(origin.items(), neighbours, Trace.NODES_MAX);
+        Map<Origin.Stretch, KnownStops.Told> told =
+                databases.of(self, session -> KnownStops.read(model, session, stops(walk)));
+        Map<String, String> names =
+                names(told.keySet().stream().map(Origin.Stretch::ref).distinct().toList());
+        return databases.of(self, session -> {
+            List<Node> nodes = new ArrayList<>();
+            for (Walk.Step step : walk.steps()) {
+                if (step.found() instanceof Walk.Near near) {
+                    KnownStops.Told one = told.get(near.items());
+                    Node.Content content = one == null
+                            ? new Node.Sealed(near.items().count())
+                            : items(session, near.items(), one, names);
+                    nodes.add(new Node(nodes.size(), step.before(), step.depth(), content, near.in(), near.out()));
+                } else {
+                    Walk.Counted counted = (Walk.Counted) step.found();
+                    nodes.add(new Node(
+                            nodes.size(),
+                            step.before(),
+                            step.depth(),
+                            pieces(session, counted),
+                            counted.in(),
+                            PartUse.Deed.UNTOLD));
+                }
+            }
+            return new Trace(origin.title(), nodes, walk.more(), walk.deeper());
+        });
+    }
+
+    private static List<Origin.Stretch> stops(Walk walk) {
+        return walk.steps().stream()
+                .map(Walk.Step::found)
+                .filter(Walk.Near.class::isInstance)
+                .map(near -> ((Walk.Near) near).items())
+                .distinct()
+                .toList();
+    }
+
+    /** Names of the batches' products. */
+    private Map<String, String> names(List<String> refs) {
+        Map<String, String> names = new HashMap<>();
+        for (String ref : refs) {
+            codeLookup.locateFirst(ref)
+                    .flatMap(item -> catalogue.find(item.brand(), item.productId()))
+                    .map(Product::name)
+                    .ifPresent(name -> names.put(ref, name));
+        }
+        return names;
+    }
+
+    private Node.Content items(Session session, Origin.Stretch items, KnownStops.Told told, Map<String, String> names) {
+        String lot = told.state().lot();
+        return new Node.Items(
+                items,
+                names.getOrDefault(items.ref(), ""),
+                told.state(),
+                items.count() == 1 ? Standings.of(told.state(), 1) : Standings.read(session, items),
+                told.maker(),
+                lot.isEmpty() ? recordedLots(session, items, told) : label(session, lot),
+                told.records());
+    }
+
+    /** The lots that the makers' records name; neighbouring parts may be of several. */
+    private static String recordedLots(Session session, Origin.Stretch items, KnownStops.Told told) {
+        return items.count() == 1 || told.records() == 0
+                ? told.lot()
+                : String.join(
+                        ", ",
+                        Sql.of(
+                                        "SELECT DISTINCT lot FROM part_record WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> '' ORDER BY lot",
+                                        items.ref(),
+                                        items.span().last(),
+                                        items.span().first())
+                                .texts(session));
+    }
+
+    private Node.Content pieces(Session session, Walk.Counted counted) {
+        Genealogy genealogy = new Genealogy(session);
+        Optional<CertifiedLot> lot = genealogy.lot(counted.lot());
+        if (lot.isEmpty() && genealogy.flowsOf(counted.lot(), 1).isEmpty()) {
+            return new Node.Sealed(counted.pieces());
+        }
+        String product = lot.flatMap(known -> catalogue.find(session, known.productId()))
+                .map(Product::name)
+                .orElse("");
+        return new Node.Pieces(label(session, counted.lot()), product, counted.pieces());
+    }
+
+    private String label(Session session, String lot) {
+        return lots.label(session, lot).orElse(lot);
+    }
+}

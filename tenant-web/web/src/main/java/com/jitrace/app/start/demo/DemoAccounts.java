@@ -1,0 +1,57 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.ApiKeys;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Base64;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Opens the demo's accounts and API keys, lists them in the demo's file, and lets work run in their names. */
+@ApplicationScoped
+class DemoAccounts {
+    private final Accounts accounts;
+    private final ApiKeys apiKeys;
+    private final CurrentUser user;
+    private final RandomGenerator random;
+
+    @Inject
+    DemoAccounts(Accounts accounts, ApiKeys apiKeys, CurrentUser user, RandomGenerator random) {
+        this.accounts = accounts;
+        this.apiKeys = apiKeys;
+        this.user = user;
+        this.random = random;
+    }
+
+    void open(DemoFile demo, OrganisationId organisation, String role, Set<Role> roles) {
+        if (demo.signIn(role).isPresent()) {
+            return;
+        }
+        byte[] secret = new byte[12];
+        random.nextBytes(secret);
+        String password = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+        String login = role + "@demo";
+        demo.signIns.add(new DemoFile.SignIn(role, login, password));
+        demo.write();
+        accounts.open(organisation, login, "Demo " + role, password, roles);
+    }
+
+    void issueKeys(DemoFile demo) {
+        for (DemoFile.SignIn signIn : demo.signIns) {
+            demo.keys.add(new DemoFile.Key(signIn.role(), apiKeys.issue(signIn.user(), "demo", DemoSeeding.VALID)));
+        }
+    }
+
+    <T> T as(String login, Supplier<T> work) {
+        SignedIn actor = accounts.byLogin(login).orElseThrow();
+        user.actAs(actor, WorkOrigin.ACCEPTED_JOB);
+        return work.get();
+    }
+}
