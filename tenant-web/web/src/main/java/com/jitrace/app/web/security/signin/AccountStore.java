@@ -2,6 +2,7 @@ package com.jitrace.app.web.security.signin;
 
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.ApiKeys;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -20,11 +21,13 @@ import java.util.stream.Collectors;
 public class AccountStore implements IdentityStore {
     private final Accounts accounts;
     private final SignInDelay delay;
+    private final ApiKeys apiKeys;
 
     @Inject
-    AccountStore(Accounts accounts, SignInDelay delay) {
+    AccountStore(Accounts accounts, SignInDelay delay, ApiKeys apiKeys) {
         this.accounts = accounts;
         this.delay = delay;
+        this.apiKeys = apiKeys;
     }
 
     @Override
@@ -36,7 +39,7 @@ public class AccountStore implements IdentityStore {
             return signIn(typed);
         }
         return credential instanceof ApiKeyCredential presented
-                ? accounts.byApiKey(presented.key())
+                ? apiKeys.holder(presented.key())
                         .map(holder -> valid(holder.who(), holder.scopes()))
                         .orElse(CredentialValidationResult.INVALID_RESULT)
                 : CredentialValidationResult.NOT_VALIDATED_RESULT;
