@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,7 +28,7 @@ import org.hibernate.Session;
  * groups. When the queue is full, checks are not counted and the log says so. The counts are only indications; the record is on the chain.
  */
 @ApplicationScoped
-public class CountingChecks implements Runnable {
+public class CountingChecks implements BackgroundWorker {
     /** The checked item and its status in the record. */
     public record Checked(OrganisationId brand, String ref, int index, String stage) {
         String item() {
@@ -71,9 +72,13 @@ public class CountingChecks implements Runnable {
         });
     }
 
-    /** Writes until it is interrupted; checks that are still in the queue are then not counted. */
     @Override
-    public void run() {
+    public void start(Threads threads) {
+        threads.start("checks", this::run);
+    }
+
+    /** Writes until it is interrupted; checks that are still in the queue are then not counted. */
+    private void run() {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 Counted first = queue.poll(WAIT_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.event;
 
+import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,9 +13,9 @@ import java.util.logging.Logger;
 
 /** Delivers events until it is interrupted: new ones at once, and those that wait or were left every 15 seconds. Each of its threads runs it once. */
 @ApplicationScoped
-public class DispatchLoop implements Runnable {
+public class DispatchLoop implements BackgroundWorker {
     /** More than one, so that a database that fails slowly does not hold up all others. */
-    public static final int THREADS = 2;
+    private static final int THREADS = 2;
 
     private static final Logger LOG = Logger.getLogger(DispatchLoop.class.getName());
     private static final Duration LOOK_EACH = Duration.ofSeconds(15);
@@ -38,7 +39,11 @@ public class DispatchLoop implements Runnable {
     }
 
     @Override
-    public void run() {
+    public void start(Threads threads) {
+        threads.start("events", THREADS, this::run);
+    }
+
+    private void run() {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 if (isTime(lookedAt, LOOK_EACH)) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.job;
 
+import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -13,7 +14,7 @@ import java.util.logging.Logger;
 
 /** Runs jobs until it is interrupted; each job thread runs it once. */
 @ApplicationScoped
-public class JobLoop implements Runnable {
+public class JobLoop implements BackgroundWorker {
     /** Number of job threads in this process. */
     public static final int JOBS_AT_ONCE_MAX = 3;
 
@@ -45,12 +46,6 @@ public class JobLoop implements Runnable {
         this.runner = runner;
     }
 
-    /** Finds interrupted jobs; call it before the first job thread starts. */
-    public void resume() {
-        resume(true);
-        lookedAt = clock.millis();
-    }
-
     private void resume(boolean justStarted) {
         forEach(organisation -> {
             if (ledger.resume(organisation, justStarted)) {
@@ -71,12 +66,20 @@ public class JobLoop implements Runnable {
     }
 
     /** Prepares for the stop of the application: jobs that fail from now on are started again after the restart. */
+    @Override
     public void stop() {
         stopping = true;
     }
 
     @Override
-    public void run() {
+    public void start(Threads threads) {
+        // before the first job thread, whose leases would otherwise count as left by the restart
+        resume(true);
+        lookedAt = clock.millis();
+        threads.start("job", JOBS_AT_ONCE_MAX, this::run);
+    }
+
+    private void run() {
         while (!stopping && !Thread.currentThread().isInterrupted()) {
             try {
                 sweep();

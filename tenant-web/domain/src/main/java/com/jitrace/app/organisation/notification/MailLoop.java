@@ -1,8 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
-import com.jitrace.app.organisation.account.ClosingOrganisations;
-import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.mail.SendingMail;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,9 +9,9 @@ import java.time.Duration;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Sends mail, logs refused sign-ins, closes organisations that end, and forgets old letters and wrong tries, on one thread until it is interrupted. */
+/** Sends mail and forgets old letters, on one thread until it is interrupted. {@link AccountUpkeep} shares the thread. */
 @ApplicationScoped
-public class MailLoop implements Runnable {
+public class MailLoop implements BackgroundWorker {
     private static final Logger LOG = Logger.getLogger(MailLoop.class.getName());
     private static final Duration ROUND_EACH = Duration.ofSeconds(3);
     private static final int NOTIFICATIONS_EACH_ROUNDS = 10;
@@ -22,28 +20,26 @@ public class MailLoop implements Runnable {
     private final Organisations organisations;
     private final MailingNotifications notifications;
     private final SendingMail sending;
-    private final WrongTries tries;
-    private final SecurityLog log;
-
-    @Inject
-    private ClosingOrganisations closing;
+    private final AccountUpkeep upkeep;
 
     @Inject
     MailLoop(
             Organisations organisations,
             MailingNotifications notifications,
             SendingMail sending,
-            WrongTries tries,
-            SecurityLog log) {
-        this.log = log;
+            AccountUpkeep upkeep) {
         this.organisations = organisations;
         this.notifications = notifications;
         this.sending = sending;
-        this.tries = tries;
+        this.upkeep = upkeep;
     }
 
     @Override
-    public void run() {
+    public void start(Threads threads) {
+        threads.start("mail", this::run);
+    }
+
+    private void run() {
         for (long round = 0; !Thread.currentThread().isInterrupted(); round++) {
             try {
                 Thread.sleep(ROUND_EACH);
@@ -52,13 +48,11 @@ public class MailLoop implements Runnable {
             }
             if (round % NOTIFICATIONS_EACH_ROUNDS == 0) {
                 attempt(() -> organisations.all().forEach(one -> attempt(() -> notifications.round(one.id()))));
-                attempt(closing::round);
             }
             if (round % FORGETTING_EACH_ROUNDS == 0) {
                 attempt(sending::forgetOld);
-                attempt(tries::forgetOld);
             }
-            log.writeRefusals();
+            upkeep.round(round);
             attempt(sending::round);
         }
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
+import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -18,7 +19,7 @@ import java.util.logging.Logger;
  * changed ones at once.
  */
 @ApplicationScoped
-public class SendingLoop implements Runnable {
+public class SendingLoop implements BackgroundWorker {
     private static final Logger LOG = Logger.getLogger(SendingLoop.class.getName());
     private static final long ASK_AGAIN_MILLIS = 100;
     private static final long IDLE_MILLIS = 2_000;
@@ -45,7 +46,11 @@ public class SendingLoop implements Runnable {
     }
 
     @Override
-    public void run() {
+    public void start(Threads threads) {
+        threads.start("sending", this::run);
+    }
+
+    private void run() {
         Set<OrganisationId> open = new LinkedHashSet<>();
         long lookAt = 0;
         while (!Thread.currentThread().isInterrupted()) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -8,9 +9,9 @@ import java.util.logging.Logger;
 
 /** Runs the projection until it is interrupted: one thread looks for new blocks, others bring the read models up to them. */
 @ApplicationScoped
-public class ProjectionLoop {
+public class ProjectionLoop implements BackgroundWorker {
     /** Number of read models that follow at a time. */
-    public static final int FOLLOWERS = 3;
+    private static final int FOLLOWERS = 3;
 
     private static final Logger LOG = Logger.getLogger(ProjectionLoop.class.getName());
     private static final long WAIT_MILLIS = 1_000;
@@ -24,8 +25,14 @@ public class ProjectionLoop {
         this.projector = projector;
     }
 
+    @Override
+    public void start(Threads threads) {
+        threads.start("projection", this::watch);
+        threads.start("follower", FOLLOWERS, this::follow);
+    }
+
     /** Runs until the thread is interrupted. */
-    public void watch() {
+    private void watch() {
         long reached = 0;
         while (!Thread.currentThread().isInterrupted()) {
             long head = chain.head().height();
@@ -46,7 +53,7 @@ public class ProjectionLoop {
     }
 
     /** Runs until the thread is interrupted; call it from {@link #FOLLOWERS} threads. */
-    public void follow() {
+    private void follow() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 projector.followNext(WAIT_MILLIS);

@@ -1,0 +1,30 @@
+package com.jitrace.app.start;
+
+import com.jitrace.app.organisation.background.BackgroundWorker;
+import com.jitrace.app.start.demo.DemoSeeding;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Lets the first people into an installation: creates the demo data, or else writes the links for operators. */
+@ApplicationScoped
+class FirstAccounts implements BackgroundWorker {
+    private final Settings settings;
+    private final DemoSeeding demo;
+    private final OperatorLinks operators;
+
+    @Inject
+    FirstAccounts(Settings settings, DemoSeeding demo, OperatorLinks operators) {
+        this.settings = settings;
+        this.demo = demo;
+        this.operators = operators;
+    }
+
+    @Override
+    public void start(Threads threads) {
+        if (settings.demo()) {
+            threads.start("demo", demo::seed);
+        } else {
+            threads.start("operators", operators::write);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package com.jitrace.app.start;
+
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.sync.projection.CatchingUp;
+import com.jitrace.app.sync.projection.ChainOfDatabases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.logging.Logger;
+
+/** Makes the databases ready for work: migrates them, checks that they belong to this node's chain, and waits until the node has the blocks that they know. */
+@ApplicationScoped
+class PreparingDatabases {
+    private static final Logger LOG = Logger.getLogger(PreparingDatabases.class.getName());
+
+    private final Provisioning provisioning;
+    private final ChainOfDatabases chainOfDatabases;
+    private final Organisations organisations;
+    private final CatchingUp catching;
+
+    @Inject
+    PreparingDatabases(
+            Provisioning provisioning,
+            ChainOfDatabases chainOfDatabases,
+            Organisations organisations,
+            CatchingUp catching) {
+        this.provisioning = provisioning;
+        this.chainOfDatabases = chainOfDatabases;
+        this.organisations = organisations;
+        this.catching = catching;
+    }
+
+    void prepare() {
+        provisioning.provisionControl();
+        chainOfDatabases.check();
+        organisations.migrateAll();
+        catchUp();
+    }
+
+    /** The server opens its port after this, so a proxy asks other nodes meanwhile. */
+    private void catchUp() {
+        try {
+            catching.await(LOG::info);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package com.jitrace.app.start;
+
+import com.jitrace.app.web.monitoring.Monitoring;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Does what must be done before any work: starts the chain, answers monitors, and prepares the databases. */
+@ApplicationScoped
+class PreparingNode {
+    private static final Logger LOG = Logger.getLogger(PreparingNode.class.getName());
+
+    private final Settings settings;
+    private final ChainGateway chain;
+    private final Monitoring monitoring;
+    private final PreparingDatabases databases;
+
+    @Inject
+    PreparingNode(Settings settings, ChainGateway chain, Monitoring monitoring, PreparingDatabases databases) {
+        this.settings = settings;
+        this.chain = chain;
+        this.monitoring = monitoring;
+        this.databases = databases;
+    }
+
+    void prepare() {
+        LOG.log(Level.INFO, "{0}", settings);
+        // This first call makes the server start the chain before ApplicationStart. It ends them in reverse order, so
+        // the threads have ended when the chain closes. @DependsOn cannot say so: the chain's bean is in this module
+        // on Payara Micro and in another one in the EAR, and a name that does not fit ends the deployment.
+        LOG.log(Level.INFO, "the chain stands at height {0}", chain.head().height());
+        settings.monitoring().ifPresent(this::openMonitoring);
+        databases.prepare();
+    }
+
+    private void openMonitoring(InetSocketAddress address) {
+        try {
+            LOG.log(Level.INFO, "monitors are answered at {0}:{1}", new Object[] {
+                address.getHostString(), String.valueOf(monitoring.open(address))
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "the address for monitors cannot be opened (JITRACE_MONITORING): " + address, e);
+        }
+    }
+}
