@@ -164,6 +164,13 @@ public class ImportingRecords {
                 .orElseGet(() -> new NotTaken("movements.unknown")));
     }
 
+    /** Whether the job of a committed file has written all its records. */
+    public boolean isWritten(Receipt receipt) {
+        return jobs.find(receipt.job())
+                .filter(job -> job.state() == Job.State.DONE)
+                .isPresent();
+    }
+
     /** Corrects a file that is not committed; returns why that is refused. */
     public Optional<Sentence> correct(String id, Corrections corrections) {
         OrganisationId own = unitOfWork.user().organisation();

@@ -3,24 +3,18 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.part.Specifying;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.math.BigDecimal;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Creates the demo brand's part numbers: the length of a cork, the suppliers and their allotments, and the bill of material of a magnum. */
 @ApplicationScoped
@@ -28,7 +22,6 @@ public class DemoDesign {
     private static final String BOTTLE_GTIN = "09506000134383";
     private static final String CORK_GTIN = "09506000134390";
     private static final String MAGNUM_GTIN = "09506000134406";
-    private static final long ALLOTTED_CODES = 1_000;
 
     /** Ids of the products. */
     record Products(String bottle, String cork, String magnum) {}
@@ -36,27 +29,21 @@ public class DemoDesign {
     private final DescribingProducts describing;
     private final Catalogue catalogue;
     private final Specifying specifying;
-    private final Allotting allotting;
     private final DesigningProducts designing;
-
-    @Inject
-    private Authorising authorising;
-
-    @Inject
-    private Clock clock;
+    private final DemoAllotments allotments;
 
     @Inject
     DemoDesign(
             DescribingProducts describing,
             Catalogue catalogue,
             Specifying specifying,
-            Allotting allotting,
-            DesigningProducts designing) {
+            DesigningProducts designing,
+            DemoAllotments allotments) {
         this.describing = describing;
         this.catalogue = catalogue;
         this.specifying = specifying;
-        this.allotting = allotting;
         this.designing = designing;
+        this.allotments = allotments;
     }
 
     /** @param supplier the party that makes bottles and corks */
@@ -68,10 +55,7 @@ public class DemoDesign {
         Products products = new Products(id(cast, BOTTLE_GTIN), id(cast, CORK_GTIN), id(cast, MAGNUM_GTIN));
         specifying.specify(products.bottle(), Tracing.PIECE, new Specification(List.of(), List.of()));
         specifying.specify(products.cork(), Tracing.PIECE, new Specification(List.of(length()), List.of()));
-        done.untilFinal(cast.brand(), authorising.authorise(supplier, scope(products)));
-        for (String part : List.of(products.bottle(), products.cork())) {
-            done.until(() -> allotting.grant(supplier, part, ALLOTTED_CODES) instanceof Allotting.Granted);
-        }
+        allotments.grant(cast, supplier, products, done);
         if (designing.find(products.magnum()).map(Bill::version).orElse(0) == 0) {
             designing.save(
                     products.magnum(),
@@ -94,15 +78,5 @@ public class DemoDesign {
         NominalValue target = new NominalValue.Number(
                 new BigDecimal("49.0"), Optional.of(new BigDecimal("-0.7")), Optional.of(new BigDecimal("0.7")));
         return new Characteristic(DemoSupply.LENGTH, DemoSupply.MILLIMETRES, target, true, false);
-    }
-
-    private Authorising.Scope scope(Products products) {
-        long now = clock.millis();
-        return new Authorising.Scope(
-                Set.of(Act.COMMISSION, Act.SHIP),
-                Set.of(products.bottle(), products.cork()),
-                Set.of("DE"),
-                now - Duration.ofDays(1).toMillis(),
-                now + Duration.ofDays(365).toMillis());
     }
 }

@@ -2,14 +2,10 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.insight.stock.CountingRecalled;
 import com.jitrace.app.insight.stock.GoodsFilter;
-import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingGoods;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
-import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -32,35 +28,23 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GoodsList {
-    /**
-     * A row in words.
-     *
-     * @param state issued, released, incoming, way, late, sold or another status
-     * @param acts what can be recorded next, the likeliest first; separated by blanks
-     * @param units the cases and pallets in which the goods arrive, in words, or ""
-     */
-    public record GoodsLine(GoodsRow row, String product, String state, String acts, long recalled, String units) {}
-
     private final ListingGoods listing;
-    private final CountingRecalled recalls;
     private final KnownNames names;
     private final Here here;
     private final Shell shell;
-    private final Map<String, ListPage<GoodsLine>> pages = new HashMap<>();
+    private final GoodsLines lines;
+    private final Map<String, ListPage<GoodsLines.GoodsLine>> pages = new HashMap<>();
     private @Nullable List<FilterOption> countries;
     private @Nullable List<FilterOption> holders;
     private long movable = -1;
 
     @Inject
-    private Phrases phrases;
-
-    @Inject
-    GoodsList(ListingGoods listing, CountingRecalled recalls, KnownNames names, Here here, Shell shell) {
+    GoodsList(ListingGoods listing, KnownNames names, Here here, Shell shell, GoodsLines lines) {
         this.listing = listing;
-        this.recalls = recalls;
         this.names = names;
         this.here = here;
         this.shell = shell;
+        this.lines = lines;
     }
 
     private GoodsFilter filter() {
@@ -74,54 +58,20 @@ public class GoodsList {
         return new GoodsFilter(here.text("q"), here.text("product"), here.text("with"), here.text("place"), stage);
     }
 
-    public ListPage<GoodsLine> page() {
+    public ListPage<GoodsLines.GoodsLine> page() {
         return pages.computeIfAbsent(
-                "", asked -> lines(filter(), here.choice("sort", ListingGoods.Sorting.NEWEST), here.pageNumber()));
+                "", asked -> lines.page(filter(), here.choice("sort", ListingGoods.Sorting.NEWEST), here.pageNumber()));
     }
 
     /** The rows that have been at this stage longest. */
-    public ListPage<GoodsLine> oldest(String stage) {
+    public ListPage<GoodsLines.GoodsLine> oldest(String stage) {
         return pages.computeIfAbsent(
-                stage, asked -> lines(filter(GoodsFilter.Stage.valueOf(asked)), ListingGoods.Sorting.OLDEST, 1));
-    }
-
-    private ListPage<GoodsLine> lines(GoodsFilter filter, ListingGoods.Sorting sorting, int number) {
-        ListPage<GoodsRow> page = listing.page(filter, sorting, number);
-        List<GoodsGroup> groups = page.map(GoodsRow::group).rows();
-        Map<String, KnownNames.BatchProduct> products =
-                names.products(groups.stream().map(GoodsGroup::ref).toList());
-        Map<GoodsGroup, Long> recalled = recalls.among(groups, products);
-        Map<GoodsGroup, List<String>> units = listing.arrivingIn(groups);
-        return page.map(row -> new GoodsLine(
-                row,
-                Optional.ofNullable(products.get(row.group().ref()))
-                        .map(KnownNames.BatchProduct::name)
-                        .orElse(row.group().ref()),
-                state(row),
-                acts(row),
-                recalled.getOrDefault(row.group(), 0L),
-                Optional.ofNullable(units.get(row.group()))
-                        .map(labels -> shell.say("goods.named-unit", phrases.some(labels)))
-                        .orElse("")));
+                stage, asked -> lines.page(filter(GoodsFilter.Stage.valueOf(asked)), ListingGoods.Sorting.OLDEST, 1));
     }
 
     /** Whether a row of this page that can be chosen has recalled items. */
     public boolean isAnyRecalled() {
         return page().rows().stream().anyMatch(line -> line.row().movable() && line.recalled() > 0);
-    }
-
-    private static String state(GoodsRow row) {
-        if (!row.group().isOnTheWay()) {
-            return row.group().status();
-        }
-        return row.late() ? "late" : row.movable() ? "incoming" : "way";
-    }
-
-    private static String acts(GoodsRow row) {
-        if (row.group().isOnTheWay()) {
-            return "receive";
-        }
-        return row.group().status().equals(ItemState.ISSUED) ? "release" : "ship sell pack";
     }
 
     /** The items on all pages that the person can act on. */

@@ -3,13 +3,11 @@ package com.jitrace.app.web.console.manufacturer;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.goods.recording.LastPlaces;
-import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
-import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -31,17 +29,8 @@ public class AssemblePage {
     private final AssemblingItems assembling;
     private final TraceNames names;
     private final Shell shell;
-
-    @Inject
-    private MovementOutcome outcome;
-
-    @Inject
-    private CheckingItems checking;
-
-    @Inject
-    private LastPlaces places;
-
-    private String checked = "";
+    private final MovementOutcome outcome;
+    private final PlaceField placeField;
     private String words = "";
     private String item = "";
     private String parts = "";
@@ -51,15 +40,22 @@ public class AssemblePage {
     private @Nullable AsBuilt built;
 
     @Inject
-    AssemblePage(AssemblingItems assembling, TraceNames names, Shell shell) {
+    AssemblePage(
+            AssemblingItems assembling,
+            TraceNames names,
+            Shell shell,
+            MovementOutcome outcome,
+            PlaceField placeField) {
         this.assembling = assembling;
         this.names = names;
         this.shell = shell;
+        this.outcome = outcome;
+        this.placeField = placeField;
     }
 
     @PostConstruct
     void begin() {
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+        placeField.prefill(place);
     }
 
     public record Row(String part, long wanted, long inside, long added, long missing) {}
@@ -87,15 +83,6 @@ public class AssemblePage {
                 : record("destroy", scanned -> assembling.scrap(scanned.parts(), words, place.where()));
     }
 
-    /** Records the final check of built items. */
-    public @Nullable String release() {
-        List<String> codes = Selection.Codes.of(checked).typed();
-        List<Refusal> refusals = checking.release(codes, words);
-        return refusals.isEmpty()
-                ? shell.go("assemble", "assembly.checked")
-                : outcome.tell("assemble", "release", new Recorded.NotRecorded(refusals));
-    }
-
     /** The same result with the names of part numbers in place of their ids. */
     private Recorded named(Recorded recorded) {
         return recorded instanceof Recorded.NotRecorded not
@@ -110,10 +97,9 @@ public class AssemblePage {
 
     private @Nullable String record(
             String act, java.util.function.Function<AssemblingItems.Scanned, Recorded> recording) {
-        if (place.unread()) {
-            return outcome.noPlace(place);
+        if (!placeField.accept(place)) {
+            return null;
         }
-        place.where().ifPresent(places::keep);
         Optional<AssemblingItems.Scanned> scanned = scanned();
         return scanned.isEmpty() ? null : outcome.tell("assemble", act, named(recording.apply(scanned.get())));
     }
@@ -198,14 +184,6 @@ public class AssemblePage {
 
     public PlaceForm getPlace() {
         return place;
-    }
-
-    public String getChecked() {
-        return checked;
-    }
-
-    public void setChecked(@Nullable String checked) {
-        this.checked = checked == null ? "" : checked;
     }
 
     public String getWords() {

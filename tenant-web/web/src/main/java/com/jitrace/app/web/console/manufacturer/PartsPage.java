@@ -1,9 +1,5 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.part.Specifying;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.supply.specification.Specification;
@@ -20,34 +16,23 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Manages a manufacturer's part numbers, their specifications, and the suppliers' allotments of codes. */
+/** Manages a manufacturer's part numbers and their specifications. */
 @Named
 @RequestScoped
 public class PartsPage {
     private final Specifying specifying;
-    private final Allotting allotting;
     private final ProductList catalogue;
-    private final CurrentUser user;
     private final Shell shell;
-
-    @Inject
-    private Partners partners;
 
     private String product = "";
     private String tracing = Tracing.PIECE.name();
     private String characteristics = "";
-    private String party = "";
-    private String part = "";
-    private long codes = 1_000;
     private @Nullable List<Specifying.Row> rows;
 
     @Inject
-    @SuppressWarnings("NullAway.Init")
-    PartsPage(Specifying specifying, Allotting allotting, ProductList catalogue, CurrentUser user, Shell shell) {
+    PartsPage(Specifying specifying, ProductList catalogue, Shell shell) {
         this.specifying = specifying;
-        this.allotting = allotting;
         this.catalogue = catalogue;
-        this.user = user;
         this.shell = shell;
     }
 
@@ -60,11 +45,6 @@ public class PartsPage {
             characteristics =
                     SpecificationText.write(row.specification().specification().characteristics());
         });
-    }
-
-    /** Whether the user can grant codes. */
-    public boolean isAdmin() {
-        return user.required().has(Role.BRAND_ADMIN);
     }
 
     public List<Specifying.Row> parts() {
@@ -91,16 +71,6 @@ public class PartsPage {
                 .filter(row -> row.number().tracing() != Tracing.NONE)
                 .map(row -> new SelectItem(row.product().id(), row.product().name()))
                 .toList();
-    }
-
-    public List<SelectItem> suppliers() {
-        return partners.all(user.required().organisation()).stream()
-                .map(one -> new SelectItem(one.partyId(), one.name()))
-                .toList();
-    }
-
-    public List<Allotting.Row> allotments() {
-        return allotting.all();
     }
 
     public @Nullable String specify() {
@@ -133,15 +103,6 @@ public class PartsPage {
         }
     }
 
-    public @Nullable String grant() {
-        Allotting.Outcome outcome = allotting.grant(party, part, codes);
-        if (outcome instanceof Allotting.NotGranted not) {
-            return shell.refuse(shell.say(not.code(), not.argument()));
-        }
-        Allotting.Granted granted = (Allotting.Granted) outcome;
-        return shell.go("parts", "part.granted", granted.granted(), granted.drawn());
-    }
-
     public String getProduct() {
         return product;
     }
@@ -164,29 +125,5 @@ public class PartsPage {
 
     public void setCharacteristics(@Nullable String characteristics) {
         this.characteristics = characteristics == null ? "" : characteristics;
-    }
-
-    public String getParty() {
-        return party;
-    }
-
-    public void setParty(@Nullable String party) {
-        this.party = party == null ? "" : party;
-    }
-
-    public String getPart() {
-        return part;
-    }
-
-    public void setPart(@Nullable String part) {
-        this.part = part == null ? "" : part;
-    }
-
-    public long getCodes() {
-        return codes;
-    }
-
-    public void setCodes(long codes) {
-        this.codes = codes;
     }
 }

@@ -6,8 +6,6 @@ import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;
-import com.jitrace.app.web.console.layout.Shell;
-import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,13 +13,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists what each partner is allowed, and revokes it. */
+/** Lists what each partner is allowed. */
 @Named
 @RequestScoped
 public class PartnerList {
@@ -29,26 +26,17 @@ public class PartnerList {
     private final ListingProducts listing;
     private final Phrases phrases;
     private final Here here;
-    private final Shell shell;
-    private String chosen = "";
-    private String typed = "";
+    private final PartnerChoices partners;
     private @Nullable List<Row> rows;
 
     @Inject
-    private PartnersPage partners;
-
-    @Inject
-    PartnerList(Authorising authorising, ListingProducts listing, Phrases phrases, Here here, Shell shell) {
+    PartnerList(
+            Authorising authorising, ListingProducts listing, Phrases phrases, Here here, PartnerChoices partners) {
         this.authorising = authorising;
         this.listing = listing;
         this.phrases = phrases;
         this.here = here;
-        this.shell = shell;
-    }
-
-    @PostConstruct
-    void begin() {
-        chosen = here.text("chosen");
+        this.partners = partners;
     }
 
     /**
@@ -108,32 +96,5 @@ public class PartnerList {
                                 .map(id -> goods.getOrDefault(id, id))
                                 .toList()),
                 phrases.state(auth));
-    }
-
-    /** Revokes the chosen authorisation after the partner's name was typed as a confirmation. */
-    public @Nullable String revoke() {
-        Optional<Row> row =
-                revocable().stream().filter(one -> one.id().equals(chosen)).findFirst();
-        if (row.isEmpty() || !row.get().to().equalsIgnoreCase(typed.trim())) {
-            return shell.refuseAt("typed", shell.say("partners.not-confirmed"));
-        }
-        authorising.revoke(chosen);
-        return shell.go("partners", "partners.revoked");
-    }
-
-    public String getChosen() {
-        return chosen;
-    }
-
-    public void setChosen(@Nullable String chosen) {
-        this.chosen = chosen == null ? "" : chosen;
-    }
-
-    public String getTyped() {
-        return typed;
-    }
-
-    public void setTyped(@Nullable String typed) {
-        this.typed = typed == null ? "" : typed;
     }
 }

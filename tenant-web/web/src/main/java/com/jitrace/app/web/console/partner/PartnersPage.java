@@ -1,11 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.partner.Partner;
-import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.web.console.insight.ProductList;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.Act;
 import jakarta.annotation.PostConstruct;
@@ -31,17 +26,11 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnersPage {
     private static final int DAYS_MAX = 3650;
-    private static final List<String> ACTS =
-            List.of("receive", "ship", "sell", "return", "commission", "pack", "unpack", "observe", "authorise");
 
-    private final Partners partners;
     private final Authorising authorising;
-    private final ProductList catalogue;
-    private final CurrentUser user;
     private final Shell shell;
-
-    @Inject
-    private Clock clock;
+    private final Clock clock;
+    private final PartnerChoices choices;
 
     private String partner = "";
     private List<String> acts = List.of();
@@ -50,53 +39,18 @@ public class PartnersPage {
     private String regions = "";
     private String from = "";
     private int days = 365;
-    private @Nullable List<Choice> all;
 
     @Inject
-    @SuppressWarnings("NullAway.Init")
-    PartnersPage(Partners partners, Authorising authorising, ProductList catalogue, CurrentUser user, Shell shell) {
-        this.partners = partners;
+    PartnersPage(Authorising authorising, Shell shell, Clock clock, PartnerChoices choices) {
         this.authorising = authorising;
-        this.catalogue = catalogue;
-        this.user = user;
         this.shell = shell;
+        this.clock = clock;
+        this.choices = choices;
     }
-
-    public record Choice(String party, String name) {}
 
     @PostConstruct
     void prefill() {
         partner = shell.parameter("partner");
-    }
-
-    public List<Choice> all() {
-        if (all == null) {
-            all = partners.all(user.required().organisation()).stream()
-                    .map((Partner found) -> new Choice(found.partyId(), found.name()))
-                    .toList();
-        }
-        return all;
-    }
-
-    public List<Choice> actChoices() {
-        return ACTS.stream()
-                .map(act -> new Choice(act, shell.say("may." + act)))
-                .toList();
-    }
-
-    public List<Choice> productChoices() {
-        return catalogue.names().stream()
-                .map(product -> new Choice(product.id(), product.name()))
-                .toList();
-    }
-
-    public List<Choice> countryChoices() {
-        return Arrays.stream(Locale.getISOCountries())
-                .map(code ->
-                        new Choice(code, Regions.countryName(code, shell.text().language())))
-                .sorted(java.util.Comparator.comparing(
-                        Choice::name, java.text.Collator.getInstance(shell.locale())::compare))
-                .toList();
     }
 
     public @Nullable String authorise() {
@@ -105,15 +59,15 @@ public class PartnersPage {
             return shell.refuseAt("regions", shell.say("partners.regions-bad"));
         }
         Optional<Long> begin = begin();
-        boolean known = all().stream().anyMatch(choice -> choice.party().equals(partner));
-        boolean goods = productChoices().stream()
-                .map(Choice::party)
+        boolean known = choices.all().stream().anyMatch(choice -> choice.party().equals(partner));
+        boolean goods = choices.productChoices().stream()
+                .map(PartnerChoices.Choice::party)
                 .collect(Collectors.toSet())
                 .containsAll(products);
         if (!known
                 || !goods
                 || acts.isEmpty()
-                || !actChoices().stream().map(Choice::party).toList().containsAll(acts)
+                || !choices.actChoices().stream().map(PartnerChoices.Choice::party).toList().containsAll(acts)
                 || days < 1
                 || days > DAYS_MAX
                 || begin.isEmpty()) {

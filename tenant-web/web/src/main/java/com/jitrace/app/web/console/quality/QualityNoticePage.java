@@ -2,13 +2,9 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.quality.Claim;
-import com.jitrace.app.supply.quality.HandlingNotices;
 import com.jitrace.app.supply.quality.NoticeRecall;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.supply.quality.SendingClaims;
-import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.trace.ReachLines;
@@ -25,36 +21,19 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class QualityNoticePage {
     private final ReadingNotices reading;
-    private final HandlingNotices handling;
     private final ReachLines lines;
     private final CurrentUser user;
     private final Shell shell;
-
-    @Inject
-    private RecallWordsForm wordsForm;
-
-    @Inject
-    private TraceNames names;
-
-    @Inject
-    private SendingClaims sending;
-
-    private @Nullable List<Claim> claims;
-    private String days = String.valueOf(SendingClaims.USUAL_ANSWER_DAYS);
-    private String reason = "";
-    private String remedy = "";
-    private String closing = "";
+    private final TraceNames names;
     private @Nullable Optional<ReadingNotices.View> view;
 
     @Inject
-    @SuppressWarnings("NullAway.Init")
-    QualityNoticePage(
-            ReadingNotices reading, HandlingNotices handling, ReachLines lines, CurrentUser user, Shell shell) {
+    QualityNoticePage(ReadingNotices reading, ReachLines lines, CurrentUser user, Shell shell, TraceNames names) {
         this.reading = reading;
-        this.handling = handling;
         this.lines = lines;
         this.user = user;
         this.shell = shell;
+        this.names = names;
     }
 
     public record Step(String what, String by, String when, String words) {}
@@ -73,7 +52,7 @@ public class QualityNoticePage {
         return view;
     }
 
-    private QualityNotice notice() {
+    QualityNotice notice() {
         return view().orElseThrow().notice();
     }
 
@@ -149,7 +128,7 @@ public class QualityNoticePage {
     }
 
     public boolean isHoldable() {
-        return notice().isHoldable() && (isAdmin() || user.required().has(Role.BRAND_USER));
+        return notice().isHoldable() && isStaff();
     }
 
     public boolean isRecallable() {
@@ -160,84 +139,12 @@ public class QualityNoticePage {
         return notice().isOpen() && isAdmin();
     }
 
+    /** Whether the user may hold goods and send claims. */
+    boolean isStaff() {
+        return isAdmin() || user.required().has(Role.BRAND_USER);
+    }
+
     private boolean isAdmin() {
         return user.required().has(Role.BRAND_ADMIN);
-    }
-
-    public List<Claim> claims() {
-        if (claims == null) {
-            claims = isGiven() ? List.of() : sending.of(id());
-        }
-        return claims;
-    }
-
-    public boolean isSendable() {
-        return notice().isOpen()
-                && notice().fromParty().isEmpty()
-                && claims().isEmpty()
-                && (isAdmin() || user.required().has(Role.BRAND_USER));
-    }
-
-    public @Nullable String send() {
-        SendingClaims.Outcome outcome = sending.send(id(), days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : 0);
-        return outcome == SendingClaims.Outcome.SENT
-                ? shell.go("qualitynotice", "quality.send.SENT") + "&id=" + id()
-                : shell.refuse(shell.say("quality.send." + outcome));
-    }
-
-    public @Nullable String hold() {
-        return tell(handling.hold(id()), "quality.hold-done");
-    }
-
-    public @Nullable String recall() {
-        Optional<RecallNotice> notice = wordsForm.notice(reason, remedy);
-        if (notice.isEmpty()) {
-            return shell.refuse(shell.say("recalls.words", RecallsPage.CHARACTERS_MAX));
-        }
-        return tell(handling.askRecall(id(), notice.get()), "quality.recall-done");
-    }
-
-    public @Nullable String close() {
-        return tell(handling.close(id(), closing), "quality.close-done");
-    }
-
-    private @Nullable String tell(HandlingNotices.Outcome outcome, String key) {
-        if (outcome instanceof HandlingNotices.Done done) {
-            return shell.go("qualitynotice", key, done.made().size()) + "&id=" + id();
-        }
-        String why = outcome instanceof HandlingNotices.NotDone not ? not.code() : "quality.none";
-        return shell.refuse(shell.say(why));
-    }
-
-    public String getReason() {
-        return reason;
-    }
-
-    public void setReason(@Nullable String reason) {
-        this.reason = reason == null ? "" : reason;
-    }
-
-    public String getRemedy() {
-        return remedy;
-    }
-
-    public void setRemedy(@Nullable String remedy) {
-        this.remedy = remedy == null ? "" : remedy;
-    }
-
-    public String getClosing() {
-        return closing;
-    }
-
-    public void setClosing(@Nullable String closing) {
-        this.closing = closing == null ? "" : closing;
-    }
-
-    public String getDays() {
-        return days;
-    }
-
-    public void setDays(@Nullable String days) {
-        this.days = days == null ? "" : days;
     }
 }

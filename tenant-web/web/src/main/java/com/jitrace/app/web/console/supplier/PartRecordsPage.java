@@ -1,7 +1,6 @@
 package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.part.PartFiles;
 import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.supply.registration.RecordFault;
@@ -9,7 +8,7 @@ import com.jitrace.app.supply.registration.RegisteringParts;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.manufacturer.PartFilesForm;
 import jakarta.annotation.PostConstruct;
@@ -30,14 +29,11 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PartRecordsPage {
-
     private final Supplying supplying;
     private final RegisteringParts registering;
-    private final MovementOutcome outcome;
     private final Shell shell;
-
-    @Inject
-    private PartFiles files;
+    private final PartFiles files;
+    private final PlaceField placeField;
 
     private String offer = "";
     private String code = "";
@@ -49,25 +45,23 @@ public class PartRecordsPage {
     private Map<String, String> values = new HashMap<>();
     private final PlaceForm place = new PlaceForm();
 
-    @Inject
-    private LastPlaces places;
-
     private @Nullable Part paper;
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<PartFilesForm.Row> drawings;
 
     @Inject
-    @SuppressWarnings("NullAway.Init")
-    PartRecordsPage(Supplying supplying, RegisteringParts registering, MovementOutcome outcome, Shell shell) {
+    PartRecordsPage(
+            Supplying supplying, RegisteringParts registering, Shell shell, PartFiles files, PlaceField placeField) {
         this.supplying = supplying;
         this.registering = registering;
-        this.outcome = outcome;
         this.shell = shell;
+        this.files = files;
+        this.placeField = placeField;
     }
 
     @PostConstruct
     void begin() {
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+        placeField.prefill(place);
         String named = shell.parameter("part");
         offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
     }
@@ -151,10 +145,9 @@ public class PartRecordsPage {
     }
 
     public @Nullable String register() {
-        if (place.unread()) {
-            return outcome.noPlace(place);
+        if (!placeField.accept(place)) {
+            return null;
         }
-        place.where().ifPresent(places::keep);
         Optional<String> refusal = certificateTrouble();
         if (refusal.isPresent()) {
             return shell.refuse(refusal.get());

@@ -1,8 +1,5 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.goods.recording.LastPlaces;
-import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.supply.registration.ImportingRecords;
 import com.jitrace.app.supply.registration.RecordFault;
@@ -11,9 +8,10 @@ import com.jitrace.app.table.ColumnReading;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.TableForm;
-import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.chain.gateway.Outcome;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
@@ -36,16 +34,10 @@ public class RecordFilePage {
 
     private final Supplying supplying;
     private final ImportingRecords importing;
-    private final MovementOutcome outcome;
     private final Here here;
     private final Shell shell;
+    private final PlaceField placeField;
     private final PlaceForm place = new PlaceForm();
-
-    @Inject
-    private LastPlaces places;
-
-    @Inject
-    private Jobs jobs;
 
     private @Nullable Part file;
     private boolean leaveOut;
@@ -54,17 +46,17 @@ public class RecordFilePage {
     private @Nullable TableForm table;
 
     @Inject
-    RecordFilePage(Supplying supplying, ImportingRecords importing, MovementOutcome outcome, Here here, Shell shell) {
+    RecordFilePage(Supplying supplying, ImportingRecords importing, Here here, Shell shell, PlaceField placeField) {
         this.supplying = supplying;
         this.importing = importing;
-        this.outcome = outcome;
         this.here = here;
         this.shell = shell;
+        this.placeField = placeField;
     }
 
     @PostConstruct
     void begin() {
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+        placeField.prefill(place);
     }
 
     private String id() {
@@ -91,10 +83,9 @@ public class RecordFilePage {
         if (!table().sent(here).isEmpty()) {
             return correct();
         }
-        if (place.unread()) {
-            return outcome.noPlace(place);
+        if (!placeField.accept(place)) {
+            return null;
         }
-        place.where().ifPresent(places::keep);
         ImportingRecords.Outcome result =
                 importing.commit(id(), new ImportingRecords.Wish(leaveOut, withDeviations, place.where()));
         return result instanceof ImportingRecords.NotTaken not
@@ -136,15 +127,9 @@ public class RecordFilePage {
             return "";
         }
         // the job may have ended since the receipt was read
-        return isWritten(one) && importing.look(id()) instanceof ImportingRecords.Receipt last
+        return importing.isWritten(one) && importing.look(id()) instanceof ImportingRecords.Receipt last
                 ? shell.say("part.file-written", last.done(), last.fileHash())
                 : shell.say("part.file-receipt", one.done(), one.fileHash());
-    }
-
-    private boolean isWritten(ImportingRecords.Receipt receipt) {
-        return jobs.find(receipt.job())
-                .filter(job -> job.state() == Job.State.DONE)
-                .isPresent();
     }
 
     public TableForm table() {

@@ -1,12 +1,11 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.purchasing.RatingSuppliers;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Here;
-import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 public class ReturnsForm {
     private final PlaceForm place = new PlaceForm();
 
-    @Inject
-    private LastPlaces places;
-
     private @Nullable List<TakingPartsBack.Parcel> coming;
     private @Nullable List<RatingSuppliers.Stopped> stopped;
 
@@ -30,20 +26,25 @@ public class ReturnsForm {
     private final RatingSuppliers rating;
     private final MovementOutcome outcome;
     private final Here here;
-    private final Shell shell;
+    private final PlaceField placeField;
 
     @Inject
-    ReturnsForm(TakingPartsBack returns, RatingSuppliers rating, MovementOutcome outcome, Here here, Shell shell) {
-        this.shell = shell;
+    ReturnsForm(
+            TakingPartsBack returns,
+            RatingSuppliers rating,
+            MovementOutcome outcome,
+            Here here,
+            PlaceField placeField) {
         this.returns = returns;
         this.rating = rating;
         this.outcome = outcome;
         this.here = here;
+        this.placeField = placeField;
     }
 
     @PostConstruct
     void begin() {
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+        placeField.prefill(place);
     }
 
     public List<TakingPartsBack.Parcel> coming() {
@@ -61,10 +62,9 @@ public class ReturnsForm {
     }
 
     public @Nullable String arrived() {
-        place.where().ifPresent(places::keep);
-        return place.unread()
-                ? outcome.noPlace(place)
-                : outcome.tell("deliveries", "receive", returns.arrived(here.text("row"), place.where()));
+        return placeField.accept(place)
+                ? outcome.tell("deliveries", "receive", returns.arrived(here.text("row"), place.where()))
+                : null;
     }
 
     public PlaceForm getPlace() {

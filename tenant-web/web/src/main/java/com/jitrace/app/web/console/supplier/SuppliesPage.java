@@ -1,21 +1,10 @@
 package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.code.CaseLabel;
-import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.packing.PackingIntoCases;
-import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.supply.part.DrawingCodes;
 import com.jitrace.app.supply.part.LabellingCases;
-import com.jitrace.app.supply.part.PackingParts;
 import com.jitrace.app.supply.part.Supplying;
-import com.jitrace.app.supply.registration.RegisteringParts;
-import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.form.RangeForm;
-import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.layout.Shell;
-import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
@@ -27,62 +16,31 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a supplier its part numbers; draws codes and ships parts. */
+/** Shows a supplier its part numbers; draws codes, and gives out their lists and the labels of cases. */
 @Named
 @RequestScoped
 public class SuppliesPage {
     private final Supplying supplying;
     private final DrawingCodes drawing;
-    private final RecordingMovements movements;
-    private final MovementOutcome outcome;
     private final Shell shell;
-    private final RegisteringParts registering;
-    private final PackingParts packing;
-    private final LastPlaces places;
     private final LabellingCases labelling;
-
-    private int each = 100;
     private @Nullable Map<String, Long> cases;
     private String offer = "";
     private int count = 100;
     private String ref = "";
-    private String to = "";
-    private final RangeForm range = new RangeForm();
-    private final PlaceForm place = new PlaceForm();
 
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<Supplying.Drawn> drawn;
 
     @Inject
-    SuppliesPage(
-            Supplying supplying,
-            DrawingCodes drawing,
-            RecordingMovements movements,
-            MovementOutcome outcome,
-            Shell shell,
-            RegisteringParts registering,
-            PackingParts packing,
-            LastPlaces places,
-            LabellingCases labelling) {
+    SuppliesPage(Supplying supplying, DrawingCodes drawing, Shell shell, LabellingCases labelling) {
         this.supplying = supplying;
         this.drawing = drawing;
-        this.movements = movements;
-        this.outcome = outcome;
         this.shell = shell;
-        this.registering = registering;
-        this.packing = packing;
-        this.places = places;
         this.labelling = labelling;
-    }
-
-    @PostConstruct
-    void begin() {
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     public List<Supplying.Offer> offers() {
@@ -117,16 +75,6 @@ public class SuppliesPage {
                 .filter(Supplying.Drawn::there)
                 .map(one ->
                         new SelectItem(one.ref(), one.ref() + " · " + one.name() + " · " + shell.number(one.count())))
-                .toList();
-    }
-
-    public List<SelectItem> manufacturers() {
-        return offers().stream()
-                .collect(Collectors.toMap(
-                        Supplying.Offer::addressee, Supplying.Offer::manufacturer, (a, b) -> a, java.util.TreeMap::new))
-                .entrySet()
-                .stream()
-                .map(one -> new SelectItem(one.getKey(), one.getValue()))
                 .toList();
     }
 
@@ -186,51 +134,6 @@ public class SuppliesPage {
         return null;
     }
 
-    public @Nullable String pack() {
-        if (!isReady()) {
-            return null;
-        }
-        PackingIntoCases.Outcome result = packing.pack(range.selection(), each, place.where());
-        if (result instanceof PackingIntoCases.Packed packed) {
-            return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
-        }
-        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) result;
-        return outcome.tell("supplies", "pack", new Recorded.NotRecorded(stopped.refusals()));
-    }
-
-    /** Whether the place is known and each chosen part is registered; otherwise the fault is shown. */
-    private boolean isReady() {
-        if (place.unread()) {
-            outcome.noPlace(place);
-            return false;
-        }
-        place.where().ifPresent(places::keep);
-        OptionalInt missing = registering.firstUnregistered(range.selection());
-        missing.ifPresent(index -> shell.refuse(shell.say("part.not-registered", range.getBatch(), index + 1)));
-        return missing.isEmpty();
-    }
-
-    public @Nullable String ship() {
-        if (!isReady()) {
-            return null;
-        }
-        Optional<SelectItem> known = manufacturers().stream()
-                .filter(one -> one.getValue().equals(to))
-                .findFirst();
-        return known.isEmpty()
-                ? shell.refuse(shell.say("goods.no-addressee"))
-                : outcome.tell(
-                        "supplies", "ship", movements.record(new ShipGoods(range.selection(), to, place.where())));
-    }
-
-    public RangeForm getRange() {
-        return range;
-    }
-
-    public PlaceForm getPlace() {
-        return place;
-    }
-
     public String getOffer() {
         return offer;
     }
@@ -253,21 +156,5 @@ public class SuppliesPage {
 
     public void setRef(@Nullable String ref) {
         this.ref = ref == null ? "" : ref;
-    }
-
-    public String getTo() {
-        return to;
-    }
-
-    public void setTo(@Nullable String to) {
-        this.to = to == null ? "" : to;
-    }
-
-    public int getEach() {
-        return each;
-    }
-
-    public void setEach(int each) {
-        this.each = each;
     }
 }

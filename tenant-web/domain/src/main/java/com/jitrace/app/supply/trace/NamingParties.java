@@ -1,0 +1,39 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Finds the names of parties as the signed-in organisation knows them. */
+@ApplicationScoped
+public class NamingParties {
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Partners partners;
+
+    @Inject
+    NamingParties(UnitOfWork unitOfWork, Organisations organisations, Partners partners) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.partners = partners;
+    }
+
+    /** The own name, a brand's public name, a partner's name, or the beginning of the party's id. */
+    public String of(String id) {
+        Optional<Party> party = organisations.partyById(id);
+        if (party.filter(known -> known.organisation().equals(unitOfWork.user().organisation()))
+                .isPresent()) {
+            return unitOfWork.user().organisationName();
+        }
+        return party.filter(known -> known.organisation().equals(known.tenant()))
+                .flatMap(known -> organisations.find(known.organisation()))
+                .map(Organisation::name)
+                .or(() -> unitOfWork.inOwnDatabase(session -> partners.name(session, id)))
+                .orElseGet(() -> id.substring(0, Math.min(8, id.length())));
+    }
+}

@@ -1,0 +1,91 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Submissions;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Puts orders of codes into words: their product, their state, and what to do about a failure. */
+@RequestScoped
+public class CodeOrderRows {
+    private final ListingProducts listing;
+    private final KnownNames names;
+    private final Submissions submissions;
+    private final Jobs jobs;
+    private final Shell shell;
+
+    @Inject
+    CodeOrderRows(ListingProducts listing, KnownNames names, Submissions submissions, Jobs jobs, Shell shell) {
+        this.listing = listing;
+        this.names = names;
+        this.submissions = submissions;
+        this.jobs = jobs;
+        this.shell = shell;
+    }
+
+    /**
+     * A batch with the state of its order.
+     *
+     * @param state running (the job), waiting (for the chain), final, refused, cancelled or failed
+     * @param advice what to do about a refusal or failure, or ""
+     * @param done codes hashed so far, while the job runs
+     */
+    public record Row(
+            String ref, String product, int count, long at, String state, String stateName, String advice, long done) {
+        public boolean isThere() {
+            return state.equals("final");
+        }
+
+        public boolean isRunning() {
+            return state.equals("running");
+        }
+
+        public long percent() {
+            return done * 100 / count;
+        }
+    }
+
+    ListPage<Row> of(ListPage<CodeBatch> batches) {
+        List<String> refs = batches.map(CodeBatch::ref).rows();
+        Map<String, KnownNames.BatchProduct> products = names.products(refs);
+        List<String> certified = listing.certified(refs);
+        return batches.map(batch ->
+                row(batch, Objects.requireNonNull(products.get(batch.ref())).name(), certified.contains(batch.ref())));
+    }
+
+    private Row row(CodeBatch batch, String name, boolean certified) {
+        Job job = certified ? null : jobs.find(batch.jobId()).orElse(null);
+        String state;
+        String advice = "";
+        if (certified) {
+            state = "final";
+        } else if (batch.state() == CodeBatch.State.SENT) {
+            Submissions.Row sent = submissions.of(batch.outboxId());
+            state = sent.state();
+            advice = sent.advice();
+        } else if (batch.state() == CodeBatch.State.ORDERED) {
+            state = "running";
+        } else {
+            state = job != null && job.state() == Job.State.FAILED ? "failed" : "cancelled";
+            advice = job == null || job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument());
+        }
+        return new Row(
+                batch.ref(),
+                name,
+                batch.count(),
+                batch.orderedAt(),
+                state,
+                shell.say("codes.state." + state),
+                advice,
+                job == null ? 0 : job.done());
+    }
+}

@@ -1,0 +1,45 @@
+package com.jitrace.app.web.console.layout;
+
+import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Collects what waits for a person: decisions, reports of consumers, and the tasks of every group of pages. */
+@RequestScoped
+class OpenTasks {
+    private final TwoPersons persons;
+    private final HandlingReports reports;
+    private final Instance<WorkWaiting> waiting;
+    private final Shell shell;
+
+    @Inject
+    OpenTasks(TwoPersons persons, HandlingReports reports, Instance<WorkWaiting> waiting, Shell shell) {
+        this.persons = persons;
+        this.reports = reports;
+        this.waiting = waiting;
+        this.shell = shell;
+    }
+
+    /** The most urgent first. */
+    List<Todo> of(SignedIn who) {
+        List<Todo> all = new ArrayList<>();
+        persons.waitingFor(who)
+                .forEach(request ->
+                        all.add(new Todo(shell.say("home.decide", shell.asked(request)), "/console/approvals.xhtml")));
+        boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
+        long unread = readsReports ? reports.waiting() : 0;
+        if (unread > 0) {
+            all.add(new Todo(shell.say("home.reports", unread), "/console/reports.xhtml"));
+        }
+        waiting.forEach(family -> all.addAll(family.forPerson(who)));
+        all.sort(Comparator.comparing(Todo::urgent).reversed());
+        return all;
+    }
+}

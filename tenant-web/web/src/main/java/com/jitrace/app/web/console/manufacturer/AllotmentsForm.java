@@ -1,0 +1,82 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the suppliers' allotments of codes, and sets them. */
+@Named
+@RequestScoped
+public class AllotmentsForm {
+    private final Allotting allotting;
+    private final Partners partners;
+    private final CurrentUser user;
+    private final Shell shell;
+    private String party = "";
+    private String part = "";
+    private long codes = 1_000;
+
+    @Inject
+    AllotmentsForm(Allotting allotting, Partners partners, CurrentUser user, Shell shell) {
+        this.allotting = allotting;
+        this.partners = partners;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    /** Whether the user can grant codes. */
+    public boolean isAdmin() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public List<SelectItem> suppliers() {
+        return partners.all(user.required().organisation()).stream()
+                .map(one -> new SelectItem(one.partyId(), one.name()))
+                .toList();
+    }
+
+    public List<Allotting.Row> allotments() {
+        return allotting.all();
+    }
+
+    public @Nullable String grant() {
+        Allotting.Outcome outcome = allotting.grant(party, part, codes);
+        if (outcome instanceof Allotting.NotGranted not) {
+            return shell.refuse(shell.say(not.code(), not.argument()));
+        }
+        Allotting.Granted granted = (Allotting.Granted) outcome;
+        return shell.go("parts", "part.granted", granted.granted(), granted.drawn());
+    }
+
+    public String getParty() {
+        return party;
+    }
+
+    public void setParty(@Nullable String party) {
+        this.party = party == null ? "" : party;
+    }
+
+    public String getPart() {
+        return part;
+    }
+
+    public void setPart(@Nullable String part) {
+        this.part = part == null ? "" : part;
+    }
+
+    public long getCodes() {
+        return codes;
+    }
+
+    public void setCodes(long codes) {
+        this.codes = codes;
+    }
+}

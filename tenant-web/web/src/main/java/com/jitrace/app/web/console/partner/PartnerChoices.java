@@ -1,0 +1,69 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.web.console.insight.ProductList;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** What the form for an authorisation offers: partners, acts, products and countries. */
+@Named
+@RequestScoped
+public class PartnerChoices {
+    private static final List<String> ACTS =
+            List.of("receive", "ship", "sell", "return", "commission", "pack", "unpack", "observe", "authorise");
+
+    private final Partners partners;
+    private final ProductList catalogue;
+    private final CurrentUser user;
+    private final Shell shell;
+    private @Nullable List<Choice> all;
+
+    @Inject
+    PartnerChoices(Partners partners, ProductList catalogue, CurrentUser user, Shell shell) {
+        this.partners = partners;
+        this.catalogue = catalogue;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    public record Choice(String party, String name) {}
+
+    public List<Choice> all() {
+        if (all == null) {
+            all = partners.all(user.required().organisation()).stream()
+                    .map((Partner found) -> new Choice(found.partyId(), found.name()))
+                    .toList();
+        }
+        return all;
+    }
+
+    public List<Choice> actChoices() {
+        return ACTS.stream()
+                .map(act -> new Choice(act, shell.say("may." + act)))
+                .toList();
+    }
+
+    public List<Choice> productChoices() {
+        return catalogue.names().stream()
+                .map(product -> new Choice(product.id(), product.name()))
+                .toList();
+    }
+
+    public List<Choice> countryChoices() {
+        return Arrays.stream(Locale.getISOCountries())
+                .map(code ->
+                        new Choice(code, Regions.countryName(code, shell.text().language())))
+                .sorted(java.util.Comparator.comparing(
+                        Choice::name, java.text.Collator.getInstance(shell.locale())::compare))
+                .toList();
+    }
+}

@@ -1,0 +1,66 @@
+package com.jitrace.app.web.console.quality;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.QualityNotice;
+import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.supply.quality.SendingClaims;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists quality notices, with the answers of suppliers. */
+@Named
+@RequestScoped
+public class QualityNoticeList {
+    private final ReadingNotices reading;
+    private final SendingClaims claims;
+    private final TraceNames names;
+    private final CurrentUser user;
+    private final Shell shell;
+    private @Nullable List<Row> rows;
+
+    @Inject
+    QualityNoticeList(ReadingNotices reading, SendingClaims claims, TraceNames names, CurrentUser user, Shell shell) {
+        this.reading = reading;
+        this.claims = claims;
+        this.names = names;
+        this.user = user;
+        this.shell = shell;
+    }
+
+    public record Row(
+            String id, String about, String severity, String from, String when, String state, List<String> answers) {}
+
+    public List<Row> rows() {
+        if (rows == null) {
+            Map<String, List<SendingClaims.Standing>> standings =
+                    Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(user.required()::has)
+                            ? claims.standings()
+                            : Map.of();
+            rows = reading.all().stream()
+                    .map(notice -> row(notice, standings.getOrDefault(notice.id(), List.of())))
+                    .toList();
+        }
+        return rows;
+    }
+
+    private Row row(QualityNotice notice, List<SendingClaims.Standing> standings) {
+        return new Row(
+                notice.id(),
+                notice.about(),
+                shell.say("quality.severity." + notice.finding().severity()),
+                notice.fromParty().isEmpty() ? notice.writtenByName() : names.party(notice.fromParty()),
+                shell.minute(notice.enteredAt()),
+                shell.say(QualityNoticePage.stateKey(notice, reading.readRecall(notice))),
+                standings.stream()
+                        .map(one -> one.supplier() + ": " + shell.say("quality.claim." + one.state()))
+                        .toList());
+    }
+}
