@@ -204,7 +204,7 @@ class GatePageIT {
         String own = openedGate("Dock 0");
         try (Desk clerk = Desk.signIn(site, "brand-clerk")) {
             Page page = clerk.page();
-            page.route("**/static/receive.js", com.microsoft.playwright.Route::abort);
+            page.route("**/static/receive.js*", com.microsoft.playwright.Route::abort);
             page.navigate(site.url() + "/console/receive.xhtml?gate=" + own);
             GateDesk.wedge(page, codes.get(8));
             GateDesk.answered(page, "ACCEPT", codes.get(8));

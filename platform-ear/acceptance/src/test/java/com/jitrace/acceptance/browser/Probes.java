@@ -114,7 +114,7 @@ final class Probes {
                     "/api/v1/partners/{party}/authorisations",
                     "{\"acts\":[\"sell\"],\"products\":[\"*\"],\"regions\":[\"*\"],\"from\":1,\"until\":2}",
                     Kind.PARTY),
-            post("/api/v1/partners/{party}/addressees", "{\"sees\":[]}", Kind.PARTY),
+            post("/api/v1/partners/{party}/addressees", "{\"parties\":[]}", Kind.PARTY),
             get("/api/v1/reports/{id}", Kind.REPORT),
             post("/api/v1/reports/{id}/answers", "{\"status\":\"OPEN\"}", Kind.REPORT),
             post("/api/v1/gates", "{\"name\":\"x\",\"region\":\"DE-BY\",\"products\":[\"ID\"]}", Kind.PRODUCT),

@@ -1,7 +1,9 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
@@ -12,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Creates versions of a product's data, in the transaction of the decision. */
@@ -21,15 +22,19 @@ class Versions {
     /** A product with new data, and the statement for the chain. */
     record Change(Product product, Statement statement) {}
 
-    private final Outbox outbox;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Commitments commitments;
+    private final Documents documents;
+    private final Outbox outbox;
+    private final Ids ids;
 
     @Inject
-    Versions(Outbox outbox, Clock clock, RandomGenerator chance) {
-        this.outbox = outbox;
+    Versions(Clock clock, Commitments commitments, Documents documents, Outbox outbox, Ids ids) {
         this.clock = clock;
-        this.chance = chance;
+        this.commitments = commitments;
+        this.documents = documents;
+        this.outbox = outbox;
+        this.ids = ids;
     }
 
     static Optional<Product> product(Session session, Gtin gtin) {
@@ -45,12 +50,12 @@ class Versions {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
-            Product added = new Product(OrganisationId.random(chance).value(), gtin.value(), clock.millis());
+            Product added = new Product(ids.next(), gtin.value(), clock.millis());
             session.persist(added);
             return added;
         });
         product.describe(sheet);
-        outbox.keep(session, sheet.json());
+        documents.storeDocument(session, sheet.json());
         return Optional.of(new Change(product, statement(session, product, gtin, known.isEmpty())));
     }
 
@@ -59,15 +64,17 @@ class Versions {
             return new com.jitrace.chain.entry.Product(
                     product.id(), Optional.empty(), Optional.empty(), product.sheetHash());
         }
-        String commitment = outbox.commit(session, CanonicalJson.EMPTY.with("gtin", gtin.value()));
+        String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("gtin", gtin.value()));
         String owned =
                 Hash.over(gtin.value().getBytes(StandardCharsets.US_ASCII)).hex();
         return new com.jitrace.chain.entry.Product(
                 product.id(), Optional.of(owned), Optional.of(commitment), product.sheetHash());
     }
 
-    /** Stores the versions that one row of the outbox sends to the chain. */
-    void note(Session session, SignedIn who, List<Change> changes, long outboxRow) {
+    /** Sends the changes to the chain as one row of the outbox, whose id it returns, and stores their versions. */
+    long send(Session session, SignedIn who, String party, List<Change> changes) {
+        List<Statement> statements = changes.stream().map(Change::statement).toList();
+        long outboxRow = outbox.add(session, who.organisation(), party, "product", who, statements);
         for (Change change : changes) {
             String product = change.product().id();
             int version = of(session, product).size() + 1;
@@ -78,6 +85,7 @@ class Versions {
                     who.displayName(),
                     clock.millis()));
         }
+        return outboxRow;
     }
 
     /** The versions of a product, newest first. */

@@ -10,9 +10,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
@@ -21,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /** Writes a checked packing or unpacking, with the label of a new unit. */
@@ -30,17 +27,14 @@ class PackingEntries {
     private final Recording recording;
     private final ExpectedGoodsReader reader;
     private final UnitLabels labels;
-    private final Outbox outbox;
-    private final RandomGenerator chance;
+    private final Ids ids;
 
     @Inject
-    PackingEntries(
-            Recording recording, ExpectedGoodsReader reader, UnitLabels labels, Outbox outbox, RandomGenerator chance) {
+    PackingEntries(Recording recording, ExpectedGoodsReader reader, UnitLabels labels, Ids ids) {
         this.recording = recording;
         this.reader = reader;
         this.labels = labels;
-        this.outbox = outbox;
-        this.chance = chance;
+        this.ids = ids;
     }
 
     /** Releases items in the transaction that packs them. */
@@ -56,15 +50,14 @@ class PackingEntries {
                         .orElse(List.of(share))
                         .stream())
                 .toList();
-        String unit = step.around().isEmpty() ? OrganisationId.random(chance).value() : step.around();
+        String unit = step.around().isEmpty() ? ids.next() : step.around();
         Packing.Contents contents = contents(parts);
         if (contents.units().contains(unit)) {
             return new Recorded.NotRecorded(
                     List.of(new Refusal(labels.sscc(session, unit).orElse(unit), "capture.in-itself")));
         }
-        label.ifPresent(sscc -> labels.keep(session, unit, sscc));
         Optional<String> commitment =
-                label.map(sscc -> outbox.commit(session, CanonicalJson.EMPTY.with("sscc", sscc.value())));
+                label.map(sscc -> labels.labelNewUnit(session, unit, sscc));
         Recorded recorded = recording.write(
                 session,
                 who,

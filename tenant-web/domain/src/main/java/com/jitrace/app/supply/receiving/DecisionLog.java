@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -10,6 +10,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -23,7 +24,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 import org.hibernate.query.Query;
@@ -52,13 +52,15 @@ class DecisionLog {
 
     private final Outbox outbox;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final Documents documents;
+    private final Ids ids;
 
     @Inject
-    DecisionLog(Outbox outbox, Clock clock, RandomGenerator chance) {
+    DecisionLog(Outbox outbox, Clock clock, Documents documents, Ids ids) {
         this.outbox = outbox;
         this.clock = clock;
-        this.chance = chance;
+        this.documents = documents;
+        this.ids = ids;
     }
 
     /**
@@ -69,7 +71,7 @@ class DecisionLog {
      */
     GateScan enter(Session session, ReceivingGate gate, String brandParty, SignedIn who, Entry entry) {
         DecisionRecord verdict = new DecisionRecord(
-                OrganisationId.random(chance).value(),
+                ids.next(),
                 gate.id(),
                 gate.decisions() + 1,
                 entry.scan(),
@@ -79,7 +81,7 @@ class DecisionLog {
                 Optional.of(entry.overrules()).filter(id -> !id.isEmpty()),
                 clock.millis(),
                 who);
-        String doc = outbox.keep(session, GateScan.document(verdict, gate.lastDoc()));
+        String doc = documents.storeDocument(session, GateScan.document(verdict, gate.lastDoc()));
         Details details = Details.none()
                 .withAt(entry.scan().at())
                 .withPlace(Place.of(gate.region()))
@@ -104,7 +106,7 @@ class DecisionLog {
 
     /** The scan of a decision that a person takes about something that was scanned before. */
     DecisionRecord.Scan later(String seen, String measured) {
-        return new DecisionRecord.Scan(OrganisationId.random(chance).value(), seen, measured, clock.millis());
+        return new DecisionRecord.Scan(ids.next(), seen, measured, clock.millis());
     }
 
     private static String subject(Entry entry) {

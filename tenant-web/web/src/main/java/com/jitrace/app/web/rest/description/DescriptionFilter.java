@@ -33,7 +33,7 @@ public final class DescriptionFilter implements OASFilter {
     /** The title of each package, in the order of the description. */
     private static final List<Map.Entry<String, String>> AREAS = List.of(
             Map.entry("catalogue", "Products"), Map.entry("code", "Codes"), Map.entry("movement", "Movements"), Map.entry("partner", "Partners"),
-            Map.entry("insight", "Numbers and search"), Map.entry("part", "Parts"), Map.entry("gate", "Receiving gate"), Map.entry("assembly", "Assembly and tracing"),
+            Map.entry("insight", "Numbers and search"), Map.entry("part", "Parts"), Map.entry("purchasing", "Orders and returns of parts"), Map.entry("gate", "Receiving gate"), Map.entry("assembly", "Assembly and tracing"),
             Map.entry("quality", "Quality and recalls"), Map.entry("consumer", "Consumers and owners"), Map.entry("work", "Work"), Map.entry("people", "People"),
             Map.entry("operator", "Operators"));
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.work;
 
+import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -54,6 +55,6 @@ public class ReadModelResource {
 
     private ReadModelAnswer describe(OrganisationId organisation) {
         long height = databases.of(organisation, session -> model.cursor(session).height());
-        return new ReadModelAnswer(height, model.digest(organisation));
+        return new ReadModelAnswer(height, databases.of(organisation, ReadModelDigest::of));
     }
 }
