@@ -23,7 +23,7 @@ class LimitsInTheManualTest {
                 "README.md; Up to {goods.code.BatchCodes.COUNT_MAX} codes in a batch",
                 "README.md; {goods.code.OrderingCodes.CODES_MAX} in an order",
                 "docs/security.md; | password | {organisation.credential.Passwords.LENGTH_MIN} to {organisation.credential.Passwords.LENGTH_MAX} characters",
-                "docs/security.md; | wrong passwords for a name, from a net | {organisation.credential.WrongTries.FREE_TRIES} free",
+                "docs/security.md; | wrong passwords for a name, from a net | {organisation.credential.FailedSignIns.FREE_TRIES} free",
                 "docs/security.md; | invitation | works once, {organisation.account.Invitations.VALID} days |",
                 "docs/security.md; | API key | up to {organisation.account.KeyRequest.VALID_MAX} days, {organisation.account.ManagingKeys.KEYS_MAX} a person |",
                 "docs/security.md; | people in an organisation | {organisation.account.Team.PEOPLE_MAX} |",

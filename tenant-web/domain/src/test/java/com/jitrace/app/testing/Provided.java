@@ -172,8 +172,8 @@ class Provided {
 
     @Produces
     @Singleton
-    static WebNode webNode(RandomGenerator chance) {
-        return new WebNode(OrganisationId.random(chance).value());
+    static WebNode webNode(RandomGenerator random) {
+        return new WebNode(OrganisationId.random(random).value());
     }
 
     @Produces

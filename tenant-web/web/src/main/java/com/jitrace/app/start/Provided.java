@@ -154,12 +154,12 @@ public class Provided {
 
     @Produces
     @Singleton
-    WebNode webNode(RandomGenerator chance) {
+    WebNode webNode(RandomGenerator random) {
         Path file = settings.home().resolve("web-node");
         try {
             if (Files.notExists(file)) {
                 Path draft = file.resolveSibling("web-node.new");
-                Files.writeString(draft, OrganisationId.random(chance).value() + "\n");
+                Files.writeString(draft, OrganisationId.random(random).value() + "\n");
                 Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
             }
             return new WebNode(Files.readString(file).strip());

@@ -55,22 +55,22 @@ public class Reporting {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
     Reporting(
             Databases databases,
             Organisations organisations,
-            CodeLookup decoding,
+            CodeLookup codeLookup,
             Clock clock,
-            RandomGenerator chance) {
+            RandomGenerator random) {
         this.databases = databases;
         this.organisations = organisations;
-        this.decoding = decoding;
+        this.codeLookup = codeLookup;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
     }
 
     /**
@@ -162,7 +162,7 @@ public class Reporting {
     }
 
     private Optional<OrganisationId> brand(ProblemReport.Subject subject) {
-        return Code.read(subject.serial()).flatMap(decoding::locate).map(IssuedItem::brand);
+        return Code.read(subject.serial()).flatMap(codeLookup::locate).map(IssuedItem::brand);
     }
 
     private Optional<OrganisationId> operators() {
@@ -174,14 +174,14 @@ public class Reporting {
 
     private String secret() {
         byte[] bytes = new byte[SECRET_BYTES];
-        chance.nextBytes(bytes);
+        random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
     private String reference() {
         StringBuilder reference = new StringBuilder(REFERENCE_LENGTH);
         for (int i = 0; i < REFERENCE_LENGTH; i++) {
-            reference.append(REFERENCE_SIGNS.charAt(chance.nextInt(REFERENCE_SIGNS.length())));
+            reference.append(REFERENCE_SIGNS.charAt(random.nextInt(REFERENCE_SIGNS.length())));
         }
         return reference.toString();
     }

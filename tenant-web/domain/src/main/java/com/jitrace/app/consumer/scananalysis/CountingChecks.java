@@ -50,10 +50,10 @@ public class CountingChecks implements BackgroundWorker {
     private final BlockingQueue<Counted> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
 
     @Inject
-    CountingChecks(Databases databases, Clock clock, RandomGenerator chance) {
+    CountingChecks(Databases databases, Clock clock, RandomGenerator random) {
         this.databases = databases;
         this.clock = clock;
-        this.devices = new Devices(clock, chance);
+        this.devices = new Devices(clock, random);
     }
 
     /**

@@ -43,15 +43,15 @@ final class Devices {
     private record Prefix(int checks, String region) {}
 
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Cache<String, String> devices;
     private final Cache<String, Prefix> prefixes;
     private final byte[] key = new byte[KEY_BYTES];
     private long keyDay = -1;
 
-    Devices(Clock clock, RandomGenerator chance) {
+    Devices(Clock clock, RandomGenerator random) {
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.devices = cache(clock);
         this.prefixes = cache(clock);
     }
@@ -94,7 +94,7 @@ final class Devices {
     private void renewKey() {
         long day = Duration.ofMillis(clock.millis()).toDays();
         if (day != keyDay) {
-            chance.nextBytes(key);
+            random.nextBytes(key);
             devices.invalidateAll();
             prefixes.invalidateAll();
             keyDay = day;

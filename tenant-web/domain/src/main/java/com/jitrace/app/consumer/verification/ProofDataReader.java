@@ -24,14 +24,14 @@ import org.hibernate.Session;
 /** Reads the input for a proof from the brand's database: the opening of the code's commitment, and the log indices of the entries about the item. */
 @ApplicationScoped
 public class ProofDataReader {
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final ReadModel model;
     private final Catalogue catalogue;
     private final Commitments commitments;
 
     @Inject
-    ProofDataReader(CodeLookup decoding, ReadModel model, Catalogue catalogue, Commitments commitments) {
-        this.decoding = decoding;
+    ProofDataReader(CodeLookup codeLookup, ReadModel model, Catalogue catalogue, Commitments commitments) {
+        this.codeLookup = codeLookup;
         this.model = model;
         this.catalogue = catalogue;
         this.commitments = commitments;
@@ -51,7 +51,7 @@ public class ProofDataReader {
         units.forEach(unit ->
                 questions.journey(unit).stream().map(UnitEvent::leafIndex).forEach(leaves::add));
         addRecalls(session, item, leaves);
-        return new ProofData(decoding.open(session, item), leaves, units, said(session, item, journey));
+        return new ProofData(codeLookup.open(session, item), leaves, units, said(session, item, journey));
     }
 
     /** Adds recalls of this item and their lifting. */

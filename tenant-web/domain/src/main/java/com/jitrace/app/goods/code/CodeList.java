@@ -18,13 +18,13 @@ public class CodeList {
 
     private static final String HEADER = "item,gtin,code,digital_link\r\n";
 
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final BaseUrl baseUrl;
     private final Clock clock;
 
     @Inject
-    CodeList(CodeLookup decoding, BaseUrl baseUrl, Clock clock) {
-        this.decoding = decoding;
+    CodeList(CodeLookup codeLookup, BaseUrl baseUrl, Clock clock) {
+        this.codeLookup = codeLookup;
         this.baseUrl = baseUrl;
         this.clock = clock;
     }
@@ -40,7 +40,7 @@ public class CodeList {
         if (batch == null || batch.count() > CODES_MAX) {
             return Optional.empty();
         }
-        BatchCodes codes = decoding.derive(session, brand, batch);
+        BatchCodes codes = codeLookup.derive(session, brand, batch);
         String gtin = codes.gtin().value();
         StringBuilder out = new StringBuilder(HEADER);
         for (int item = 0; item < batch.count(); item++) {

@@ -36,14 +36,14 @@ public class CodeLookup {
     }
 
     private final Databases databases;
-    private final BatchOwners references;
+    private final BatchOwners batchOwners;
     private final Keyring keyring;
     private final CommitmentTreeCache trees;
 
     @Inject
-    CodeLookup(Databases databases, BatchOwners references, Keyring keyring, CommitmentTreeCache trees) {
+    CodeLookup(Databases databases, BatchOwners batchOwners, Keyring keyring, CommitmentTreeCache trees) {
         this.databases = databases;
-        this.references = references;
+        this.batchOwners = batchOwners;
         this.keyring = keyring;
         this.trees = trees;
     }
@@ -55,7 +55,7 @@ public class CodeLookup {
 
     /** The brand whose batch a code names; empty when the chain has no such batch of a brand on this platform. */
     public Optional<OrganisationId> issuer(Code code) {
-        return references.owner(code.ref());
+        return batchOwners.owner(code.ref());
     }
 
     /** The item of a code, if this brand issued it; in a transaction on the brand's database. */
@@ -68,7 +68,7 @@ public class CodeLookup {
     public Map<Code, IssuedItem> locate(Collection<Code> codes) {
         Map<String, List<Code>> byRef = codes.stream().distinct().collect(Collectors.groupingBy(Code::ref));
         Map<Code, IssuedItem> found = new LinkedHashMap<>();
-        byRef.forEach((ref, ofBatch) -> references
+        byRef.forEach((ref, ofBatch) -> batchOwners
                 .owner(ref)
                 .ifPresent(
                         brand -> found.putAll(databases.of(brand, session -> locate(session, brand, ref, ofBatch)))));
@@ -109,7 +109,7 @@ public class CodeLookup {
 
     /** The same for any item of the batch, counted from 0. */
     public Optional<IssuedItem> locate(String ref, int index) {
-        return references
+        return batchOwners
                 .owner(ref)
                 .flatMap(brand -> databases.of(brand, session -> {
                     CodeBatch batch = session.find(CodeBatch.class, ref);

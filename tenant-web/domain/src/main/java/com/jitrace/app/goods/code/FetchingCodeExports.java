@@ -54,14 +54,14 @@ public class FetchingCodeExports {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final Jobs jobs;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
-    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, RandomGenerator chance) {
+    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, RandomGenerator random) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.jobs = jobs;
-        this.chance = chance;
+        this.random = random;
     }
 
     public List<Job> exports() {
@@ -78,7 +78,7 @@ public class FetchingCodeExports {
         }
         SignedIn who = unitOfWork.user();
         byte[] secret = new byte[TOKEN_BYTES];
-        chance.nextBytes(secret);
+        random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
         return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             session.find(Job.class, job, LockModeType.PESSIMISTIC_WRITE);

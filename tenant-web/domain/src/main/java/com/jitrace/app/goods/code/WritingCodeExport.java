@@ -31,13 +31,13 @@ public class WritingCodeExport implements JobHandler {
     private static final int ITEMS_PER_LOOK = 256;
 
     private final Databases databases;
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final BaseUrl baseUrl;
 
     @Inject
-    WritingCodeExport(Databases databases, CodeLookup decoding, BaseUrl baseUrl) {
+    WritingCodeExport(Databases databases, CodeLookup codeLookup, BaseUrl baseUrl) {
         this.databases = databases;
-        this.decoding = decoding;
+        this.codeLookup = codeLookup;
         this.baseUrl = baseUrl;
     }
 
@@ -77,7 +77,7 @@ public class WritingCodeExport implements JobHandler {
     private BatchCodes codes(JobRun run, String ref) {
         return databases.of(
                 run.organisation(),
-                session -> decoding.derive(session, run.organisation(), session.find(CodeBatch.class, ref)));
+                session -> codeLookup.derive(session, run.organisation(), session.find(CodeBatch.class, ref)));
     }
 
     private void writeLines(CodeExport export, BatchCodes codes, OutputStream out, IntConsumer written)

@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.account;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.credential.Passwords;
-import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.credential.FailedSignIns;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -39,9 +39,9 @@ public class Accounts {
 
     private final Databases databases;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final SecurityLog log;
-    private final WrongTries tries;
+    private final FailedSignIns failedSignIns;
     private final String hashOfNobody;
     private final Cache<String, Optional<AccountState>> standings = Caffeine.newBuilder()
             .expireAfterWrite(STANDING_KNOWN_FOR)
@@ -49,19 +49,19 @@ public class Accounts {
             .build();
 
     @Inject
-    Accounts(Databases databases, Clock clock, RandomGenerator chance, SecurityLog log, WrongTries tries) {
+    Accounts(Databases databases, Clock clock, RandomGenerator random, SecurityLog log, FailedSignIns failedSignIns) {
         this.databases = databases;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.log = log;
-        this.tries = tries;
-        this.hashOfNobody = Passwords.hash("nobody has this password", chance);
+        this.failedSignIns = failedSignIns;
+        this.hashOfNobody = Passwords.hash("nobody has this password", random);
     }
 
     /** Opens an organisation's first account, which can invite others; false when the sign-in name is taken. */
     public boolean open(
             OrganisationId organisation, String login, String displayName, String password, Set<Role> roles) {
-        return openWithHash(organisation, login, displayName, Passwords.hash(password, chance), roles);
+        return openWithHash(organisation, login, displayName, Passwords.hash(password, random), roles);
     }
 
     boolean openWithHash(OrganisationId organisation, String login, String displayName, String hash, Set<Role> roles) {
@@ -69,7 +69,7 @@ public class Accounts {
             if (byLogin(session, login).isPresent()) {
                 return false;
             }
-            String id = OrganisationId.random(chance).value();
+            String id = OrganisationId.random(random).value();
             session.persist(new Account(id, organisation.value(), login, displayName, hash, roles)
                     .createdAt(clock.millis())
                     .asAdministrator(roles.contains(Role.OPERATOR) || roles.contains(Role.DISTRIBUTOR)));
@@ -94,7 +94,7 @@ public class Accounts {
     private SignIn tryPassword(String login, String password) {
         String name = triesName(login);
         String net = Caller.current().net();
-        long wait = tries.take(name, net);
+        long wait = failedSignIns.take(name, net);
         if (wait > 0) {
             return new WaitFirst(wait);
         }
@@ -109,7 +109,7 @@ public class Accounts {
             found.ifPresent(log::recordRefusalLater);
             return new WrongNameOrPassword();
         }
-        tries.forgive(name, net);
+        failedSignIns.forgive(name, net);
         return new Welcome(who.get());
     }
 

@@ -27,7 +27,7 @@ public class ChoosingMail {
     private Clock clock;
 
     @Inject
-    private RandomGenerator chance;
+    private RandomGenerator random;
 
     private final Databases databases;
     private final Accounts accounts;
@@ -52,7 +52,7 @@ public class ChoosingMail {
     public Optional<String> ask(Recipient to, String password) {
         Caller.requireRecentFactor();
         SignedIn who = user.required();
-        String token = Secrets.random(chance);
+        String token = Secrets.random(random);
         return accounts.refusePassword(who, password)
                 .or(() -> databases.control(session -> {
                     Optional<String> refusal = mail.refusal(session, to, "address");

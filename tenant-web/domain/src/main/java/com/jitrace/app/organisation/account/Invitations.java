@@ -45,17 +45,17 @@ public class Invitations {
 
     private final Databases databases;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final SecurityLog log;
 
     @Inject
     private MailQueue mail;
 
     @Inject
-    Invitations(Databases databases, Clock clock, RandomGenerator chance, SecurityLog log) {
+    Invitations(Databases databases, Clock clock, RandomGenerator random, SecurityLog log) {
         this.databases = databases;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.log = log;
     }
 
@@ -100,10 +100,10 @@ public class Invitations {
 
     private String add(
             Session session, OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
-        String token = Secrets.random(chance);
+        String token = Secrets.random(random);
         long now = clock.millis();
         unused(session, organisation, guest.login()).stream().filter(ends).forEach(old -> old.use(now));
-        String id = OrganisationId.random(chance).value();
+        String id = OrganisationId.random(random).value();
         session.persist(new Invitation(id, Secrets.sha256(token), organisation, guest, byAccount)
                 .between(now, now + VALID.toMillis()));
         return token;
@@ -207,7 +207,7 @@ public class Invitations {
         if (fault.isPresent()) {
             return new NotJoined(fault.get());
         }
-        String hash = Passwords.hash(password, chance);
+        String hash = Passwords.hash(password, random);
         Optional<SignedIn> joined = databases.control(session -> open(session, token)
                 .filter(found ->
                         Accounts.byLogin(session, found.guest().login()).isEmpty())
@@ -228,7 +228,7 @@ public class Invitations {
         Invitee guest = invitation.guest();
         unused(session, invitation.organisation(), guest.login()).forEach(one -> one.use(clock.millis()));
         Account account = new Account(
-                        OrganisationId.random(chance).value(),
+                        OrganisationId.random(random).value(),
                         invitation.organisation().value(),
                         guest.login(),
                         guest.name(),

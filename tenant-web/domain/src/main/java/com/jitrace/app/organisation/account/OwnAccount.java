@@ -16,15 +16,15 @@ public class OwnAccount {
     private final Accounts accounts;
     private final SecurityLog log;
     private final CurrentUser user;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
-    OwnAccount(Databases databases, Accounts accounts, SecurityLog log, CurrentUser user, RandomGenerator chance) {
+    OwnAccount(Databases databases, Accounts accounts, SecurityLog log, CurrentUser user, RandomGenerator random) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.user = user;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Changes the password and ends every session of the account, including this one. Returns the key of a text when it is refused. */
@@ -44,7 +44,7 @@ public class OwnAccount {
         if (fault.isPresent()) {
             return fault;
         }
-        String hash = Passwords.hash(wanted, chance);
+        String hash = Passwords.hash(wanted, random);
         databases.control(session -> {
             session.find(Account.class, who.accountId()).newPassword(hash);
             return true;

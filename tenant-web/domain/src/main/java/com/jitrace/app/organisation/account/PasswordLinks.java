@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.credential.PasswordRule;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.credential.FailedSignIns;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.session.Caller;
@@ -41,7 +41,7 @@ public class PasswordLinks {
     private final Accounts accounts;
     private final SecurityLog log;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
     private MailQueue mail;
@@ -50,15 +50,15 @@ public class PasswordLinks {
     private BackgroundExecutor background;
 
     @Inject
-    private WrongTries tries;
+    private FailedSignIns failedSignIns;
 
     @Inject
-    PasswordLinks(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator chance) {
+    PasswordLinks(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator random) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Creates a link for this account and returns its token, which cannot be shown again; earlier links become invalid. */
@@ -97,7 +97,7 @@ public class PasswordLinks {
 
     private String add(Session session, Account account, String byAccount) {
         long now = clock.millis();
-        String token = Secrets.random(chance);
+        String token = Secrets.random(random);
         session.persist(new PasswordLink(Secrets.sha256(token), account, byAccount, now, now + VALID.toMillis()));
         return token;
     }
@@ -129,7 +129,7 @@ public class PasswordLinks {
         if (login.isEmpty() || fault.isPresent()) {
             return new NotChosen(fault.orElse("password.link-gone"));
         }
-        String hash = Passwords.hash(password, chance);
+        String hash = Passwords.hash(password, random);
         Optional<SignedIn> who =
                 databases.control(session -> open(session, token).map(account -> {
                     PasswordLink link = session.find(PasswordLink.class, Secrets.sha256(token));
@@ -142,7 +142,7 @@ public class PasswordLinks {
                 }));
         who.ifPresent(person -> {
             accounts.changed(person.accountId());
-            tries.forgive(Accounts.triesName(login.get()), Caller.current().net());
+            failedSignIns.forgive(Accounts.triesName(login.get()), Caller.current().net());
             log.record(person, SecurityEvent.Kind.PASSWORD_BY_LINK, "");
         });
         return who.isPresent() ? new Chosen(login.get()) : new NotChosen("password.link-gone");

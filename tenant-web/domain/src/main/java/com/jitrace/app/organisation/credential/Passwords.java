@@ -32,13 +32,13 @@ public final class Passwords {
     private Passwords() {}
 
     /** Hashes a new password in a slot of its own; call it outside transactions. */
-    public static String hash(String password, RandomGenerator chance) {
+    public static String hash(String password, RandomGenerator random) {
         if (password.length() < LENGTH_MIN || password.length() > LENGTH_MAX) {
             throw new IllegalArgumentException("a password has " + LENGTH_MIN + " to " + LENGTH_MAX
                     + " characters; this one has " + password.length());
         }
         byte[] salt = new byte[SALT_BYTES];
-        chance.nextBytes(salt);
+        random.nextBytes(salt);
         Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
         return HEAD + base64.encodeToString(salt) + "$"
                 + base64.encodeToString(SLOTS.work(() -> derive(password, salt)));

@@ -19,9 +19,9 @@ final class AppCodes {
 
     private AppCodes() {}
 
-    static String newSecret(RandomGenerator chance) {
+    static String newSecret(RandomGenerator random) {
         byte[] secret = new byte[SECRET_BYTES];
-        chance.nextBytes(secret);
+        random.nextBytes(secret);
         return Base32.toBase32String(secret);
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.factor;
 
 import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.credential.FailedSignIns;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,14 +18,14 @@ class FactorCodes {
 
     private final UnitOfWork unitOfWork;
     private final Sealing sealing;
-    private final WrongTries tries;
+    private final FailedSignIns failedSignIns;
     private final RandomGenerator random;
 
     @Inject
-    FactorCodes(UnitOfWork unitOfWork, Sealing sealing, WrongTries tries, RandomGenerator random) {
+    FactorCodes(UnitOfWork unitOfWork, Sealing sealing, FailedSignIns failedSignIns, RandomGenerator random) {
         this.unitOfWork = unitOfWork;
         this.sealing = sealing;
-        this.tries = tries;
+        this.failedSignIns = failedSignIns;
         this.random = random;
     }
 
@@ -59,7 +59,7 @@ class FactorCodes {
 
     /** Counts a try of the signed-in person; false when it comes too soon after wrong ones. */
     boolean takeTry() {
-        return tries.take(triesName(), "") == 0;
+        return failedSignIns.take(triesName(), "") == 0;
     }
 
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
@@ -68,7 +68,7 @@ class FactorCodes {
         Optional<Factor> shown = unitOfWork.inControlDatabase(session -> Factor.of(session, own).stream()
                 .filter(one -> use(session, one, RecoveryCodes.tidy(typed)))
                 .findFirst());
-        shown.ifPresent(one -> tries.forgive(triesName(), ""));
+        shown.ifPresent(one -> failedSignIns.forgive(triesName(), ""));
         return shown;
     }
 

@@ -18,11 +18,11 @@ final class RecoveryCodes {
     private RecoveryCodes() {}
 
     /** Replaces the account's codes and returns the new ones. */
-    static List<String> renew(Session session, String accountId, RandomGenerator chance) {
+    static List<String> renew(Session session, String accountId, RandomGenerator random) {
         Factor.of(session, accountId).stream()
                 .filter(one -> one.kind() == Factor.Kind.RECOVERY)
                 .forEach(session::remove);
-        List<String> codes = Stream.generate(() -> chance.ints(LENGTH, 0, SIGNS.length())
+        List<String> codes = Stream.generate(() -> random.ints(LENGTH, 0, SIGNS.length())
                         .mapToObj(at -> SIGNS.substring(at, at + 1))
                         .collect(Collectors.joining())
                         .replaceAll("(.{4})(?=.)", "$1-"))

@@ -16,13 +16,13 @@ public class Keyring {
 
     private final KeyEncryptionKey kek;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
-    Keyring(KeyEncryptionKey kek, Clock clock, RandomGenerator chance) {
+    Keyring(KeyEncryptionKey kek, Clock clock, RandomGenerator random) {
         this.kek = kek;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** The party's signing key; the first call creates it. */
@@ -35,7 +35,7 @@ public class Keyring {
         PartyKey added = new PartyKey(
                 partyId,
                 tenant.value(),
-                OrganisationId.random(chance).value(),
+                OrganisationId.random(random).value(),
                 new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded(),
                 Wrapping.wrap(
                         organisationKey(session, organisation),
@@ -43,7 +43,7 @@ public class Keyring {
                         organisation.value(),
                         "party seed",
                         partyId,
-                        chance),
+                        random),
                 clock.millis());
         session.persist(added);
         return added;
@@ -73,7 +73,7 @@ public class Keyring {
     /** Wraps the key of a batch of codes for storage beside the batch. */
     public byte[] wrapBatchKey(Session session, OrganisationId organisation, String ref, byte[] batchKey) {
         return Wrapping.wrap(
-                organisationKey(session, organisation), batchKey, organisation.value(), "batch key", ref, chance);
+                organisationKey(session, organisation), batchKey, organisation.value(), "batch key", ref, random);
     }
 
     public byte[] unwrapBatchKey(Session session, OrganisationId organisation, String ref, byte[] wrapped) {
@@ -93,13 +93,13 @@ public class Keyring {
         }
         byte[] key = random();
         session.persist(new OrganisationKey(
-                Wrapping.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", chance), clock.millis()));
+                Wrapping.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random), clock.millis()));
         return key;
     }
 
     private byte[] random() {
         byte[] bytes = new byte[KEY_BYTES];
-        chance.nextBytes(bytes);
+        random.nextBytes(bytes);
         return bytes;
     }
 }

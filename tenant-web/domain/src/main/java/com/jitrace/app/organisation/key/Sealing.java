@@ -12,12 +12,12 @@ public class Sealing {
     private static final String OWNER = "the platform";
 
     private final KeyEncryptionKey kek;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
-    Sealing(KeyEncryptionKey kek, RandomGenerator chance) {
+    Sealing(KeyEncryptionKey kek, RandomGenerator random) {
         this.kek = kek;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Base64url; it opens only with the same kind and name. */
@@ -25,7 +25,7 @@ public class Sealing {
         return Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(
-                        Wrapping.wrap(kek.bytes(), secret.getBytes(StandardCharsets.UTF_8), OWNER, kind, name, chance));
+                        Wrapping.wrap(kek.bytes(), secret.getBytes(StandardCharsets.UTF_8), OWNER, kind, name, random));
     }
 
     public String open(String kind, String name, String sealed) {

@@ -18,9 +18,9 @@ final class Wrapping {
 
     private Wrapping() {}
 
-    static byte[] wrap(byte[] key, byte[] secret, String owner, String kind, String name, RandomGenerator chance) {
+    static byte[] wrap(byte[] key, byte[] secret, String owner, String kind, String name, RandomGenerator random) {
         byte[] nonce = new byte[NONCE_BYTES];
-        chance.nextBytes(nonce);
+        random.nextBytes(nonce);
         byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, owner, kind, name, secret);
         byte[] out = Arrays.copyOf(nonce, NONCE_BYTES + sealed.length);
         System.arraycopy(sealed, 0, out, NONCE_BYTES, sealed.length);

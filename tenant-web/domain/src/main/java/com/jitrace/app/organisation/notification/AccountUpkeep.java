@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.credential.FailedSignIns;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.logging.Level;
@@ -17,13 +17,13 @@ class AccountUpkeep {
 
     private final SecurityLog log;
     private final ClosingOrganisations closing;
-    private final WrongTries tries;
+    private final FailedSignIns failedSignIns;
 
     @Inject
-    AccountUpkeep(SecurityLog log, ClosingOrganisations closing, WrongTries tries) {
+    AccountUpkeep(SecurityLog log, ClosingOrganisations closing, FailedSignIns failedSignIns) {
         this.log = log;
         this.closing = closing;
-        this.tries = tries;
+        this.failedSignIns = failedSignIns;
     }
 
     /** Call it every few seconds, with rounds counted from 0. */
@@ -32,7 +32,7 @@ class AccountUpkeep {
             attempt(closing::round);
         }
         if (round % FORGETTING_EACH_ROUNDS == 0) {
-            attempt(tries::forgetOld);
+            attempt(failedSignIns::forgetOld);
         }
         log.writeRefusals();
     }

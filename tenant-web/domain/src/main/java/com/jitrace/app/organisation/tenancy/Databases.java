@@ -41,7 +41,7 @@ public class Databases {
     private UserTransaction transaction;
 
     @Inject
-    private RandomGenerator chance;
+    private RandomGenerator random;
 
     private final ThreadLocal<Transaction> working = new ThreadLocal<>();
     private final ThreadLocal<LateCommit> lateCommits = new ThreadLocal<>();
@@ -128,7 +128,7 @@ public class Databases {
     /** Waits longer after each attempt; by chance, so that two losers do not meet again. */
     private void pause(int repetitions, RuntimeException why) {
         try {
-            Thread.sleep(1 + chance.nextInt(PAUSE_MILLIS_MAX * repetitions));
+            Thread.sleep(1 + random.nextInt(PAUSE_MILLIS_MAX * repetitions));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw why;

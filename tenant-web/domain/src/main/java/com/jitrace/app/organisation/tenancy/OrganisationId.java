@@ -17,11 +17,11 @@ public record OrganisationId(String value) {
     /**
      * A new random id.
      *
-     * @param chance must be a secure source
+     * @param random must be a secure source
      */
-    public static OrganisationId random(RandomGenerator chance) {
+    public static OrganisationId random(RandomGenerator random) {
         byte[] bytes = new byte[16];
-        chance.nextBytes(bytes);
+        random.nextBytes(bytes);
         return new OrganisationId(HexFormat.of().formatHex(bytes));
     }
 

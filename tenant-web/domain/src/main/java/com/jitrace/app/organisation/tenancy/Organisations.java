@@ -25,7 +25,7 @@ public class Organisations {
     private final Databases databases;
     private final Provisioning provisioning;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     /** Every verdict needs organisations and parties, and they never change, so they are cached once found. */
     private final Cache<OrganisationId, Organisation> known =
@@ -35,11 +35,11 @@ public class Organisations {
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
     @Inject
-    Organisations(Databases databases, Provisioning provisioning, Clock clock, RandomGenerator chance) {
+    Organisations(Databases databases, Provisioning provisioning, Clock clock, RandomGenerator random) {
         this.databases = databases;
         this.provisioning = provisioning;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
     }
 
     /**
@@ -49,7 +49,7 @@ public class Organisations {
     public Organisation register(Organisation.Kind kind, String name, @Nullable String domain, String prefixes) {
         Organisation organisation = named(name)
                 .orElseGet(() ->
-                        new Organisation(OrganisationId.random(chance), kind, name, domain, prefixes, clock.millis()));
+                        new Organisation(OrganisationId.random(random), kind, name, domain, prefixes, clock.millis()));
         if (organisation.kind() != kind) {
             throw new IllegalArgumentException("an organisation of another kind has the name " + name);
         }
@@ -77,7 +77,7 @@ public class Organisations {
 
     /** Creates an id and a database for an organisation that is to be admitted later. */
     public OrganisationId prepare() {
-        OrganisationId id = OrganisationId.random(chance);
+        OrganisationId id = OrganisationId.random(random);
         provisioning.provision(id);
         return id;
     }
@@ -147,7 +147,7 @@ public class Organisations {
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind) {
         return databases.control(session -> partyOf(session, organisation, tenant)
                 .orElseGet(() -> {
-                    Party added = new Party(OrganisationId.random(chance).value(), organisation, tenant, kind);
+                    Party added = new Party(OrganisationId.random(random).value(), organisation, tenant, kind);
                     session.persist(added);
                     return added;
                 }));

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param parts number of parts inside, at any depth
  * @param troubles the first ranges of parts that must not come in, with the reasons
  */
-public record PartUnit(String id, int parts, List<Trouble> troubles) implements GateArrival {
+public record PartUnit(String id, int parts, List<FaultyRange> troubles) implements GateArrival {
     /** Most ranges that are stored and shown. */
     public static final int TROUBLES_MAX = 20;
 
@@ -29,8 +29,8 @@ public record PartUnit(String id, int parts, List<Trouble> troubles) implements 
      * @param ref of their batch of codes
      * @param reasons at least one, in the order of {@link Reason}
      */
-    public record Trouble(String ref, Run.Span span, List<Reason> reasons) {
-        public Trouble {
+    public record FaultyRange(String ref, Run.Span span, List<Reason> reasons) {
+        public FaultyRange {
             reasons = List.copyOf(reasons);
         }
 
@@ -72,12 +72,12 @@ public record PartUnit(String id, int parts, List<Trouble> troubles) implements 
                         .toList()));
     }
 
-    public static List<Trouble> read(String written) {
-        List<Trouble> troubles = new ArrayList<>();
+    public static List<FaultyRange> read(String written) {
+        List<FaultyRange> troubles = new ArrayList<>();
         CanonicalJson object = CanonicalJson.parse(written.getBytes(StandardCharsets.UTF_8));
         for (Json one : ((Json.Array) object.get(LIST).orElseThrow()).values()) {
             CanonicalJson some = (CanonicalJson) one;
-            troubles.add(new Trouble(
+            troubles.add(new FaultyRange(
                     some.text("ref"),
                     new Run.Span((int) some.whole("first"), (int) some.whole("last")),
                     Arrays.stream(some.text("reasons").split(" "))

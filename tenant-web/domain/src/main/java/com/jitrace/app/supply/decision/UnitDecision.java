@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * @param troubles parts that must not come in; neighbours with the same reasons are joined
  */
-public record UnitDecision(GateDecision decision, List<PartUnit.Trouble> troubles) {
+public record UnitDecision(GateDecision decision, List<PartUnit.FaultyRange> troubles) {
     public UnitDecision {
         troubles = List.copyOf(troubles);
     }
@@ -24,14 +24,14 @@ public record UnitDecision(GateDecision decision, List<PartUnit.Trouble> trouble
         if (own.isPresent()) {
             return new UnitDecision(GateDecision.because(List.of(own.get())), List.of());
         }
-        List<PartUnit.Trouble> troubles = new ArrayList<>();
+        List<PartUnit.FaultyRange> troubles = new ArrayList<>();
         Set<Reason> all = EnumSet.noneOf(Reason.class);
         for (UnitFacts.Stretch stretch : unit.parts()) {
             List<Reason> reasons =
                     GateDecision.of(loose(stretch.facts()), expected).reasons();
             if (!reasons.isEmpty()) {
                 all.addAll(reasons);
-                add(troubles, new PartUnit.Trouble(stretch.ref(), stretch.span(), reasons));
+                add(troubles, new PartUnit.FaultyRange(stretch.ref(), stretch.span(), reasons));
             }
         }
         return new UnitDecision(GateDecision.because(all), troubles);
@@ -57,16 +57,16 @@ public record UnitDecision(GateDecision decision, List<PartUnit.Trouble> trouble
                 : facts;
     }
 
-    private static void add(List<PartUnit.Trouble> troubles, PartUnit.Trouble next) {
+    private static void add(List<PartUnit.FaultyRange> troubles, PartUnit.FaultyRange next) {
         int end = troubles.size() - 1;
-        PartUnit.Trouble before = end < 0 ? null : troubles.get(end);
+        PartUnit.FaultyRange before = end < 0 ? null : troubles.get(end);
         if (before != null
                 && before.ref().equals(next.ref())
                 && before.reasons().equals(next.reasons())
                 && before.span().last() + 1 == next.span().first()) {
             troubles.set(
                     end,
-                    new PartUnit.Trouble(
+                    new PartUnit.FaultyRange(
                             next.ref(),
                             new Run.Span(before.span().first(), next.span().last()),
                             next.reasons()));

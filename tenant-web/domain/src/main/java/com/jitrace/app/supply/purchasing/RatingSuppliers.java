@@ -12,7 +12,7 @@ import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.receiving.GateScan;
-import com.jitrace.app.supply.receiving.ListingAside;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
@@ -207,12 +207,12 @@ public class RatingSuppliers {
         Map<String, Long> places = Sql.of(PLACES, brand, brand, supply.refs()).sums(session);
         long atGate = Sql.of(
                         "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
-                        ListingAside.lying(brand),
+                        ListingWaitingParts.lying(brand),
                         supply.refs())
                 .number(session);
         long sentBack = Sql.of(
                         "SELECT COUNT(*) FROM ? WHERE p.state = 'RETURNED' AND p.ref IN (?) AND r.status = 'released' AND r.addressee <> ?",
-                        ListingAside.WITH_RUNS,
+                        ListingWaitingParts.WITH_RUNS,
                         supply.refs(),
                         brand)
                 .number(session);

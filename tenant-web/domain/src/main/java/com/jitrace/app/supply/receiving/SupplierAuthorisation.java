@@ -15,14 +15,14 @@ record SupplierAuthorisation(List<CertifiedAuthorisation> authorisations, OwnPar
     }
 
     /** The act that must be authorised; region "" = none was declared. */
-    private record Wanted(String act, String product, String region, long time) {}
+    private record RequiredScope(String act, String product, String region, long time) {}
 
     /** Whether a party is authorised for this act at that time; region "" = in any region. */
     boolean at(String party, String act, String product, String region, long time) {
-        return covers(party, new Wanted(act, product, region, time), DEPTH_MAX);
+        return covers(party, new RequiredScope(act, product, region, time), DEPTH_MAX);
     }
 
-    private boolean covers(String party, Wanted wanted, int depth) {
+    private boolean covers(String party, RequiredScope wanted, int depth) {
         return self.isOwn(party)
                 || depth > 0
                         && authorisations.stream()
@@ -30,7 +30,7 @@ record SupplierAuthorisation(List<CertifiedAuthorisation> authorisations, OwnPar
                                 .anyMatch(auth -> covers(auth.byParty(), wanted, depth - 1));
     }
 
-    private static boolean fits(CertifiedAuthorisation auth, Wanted wanted) {
+    private static boolean fits(CertifiedAuthorisation auth, RequiredScope wanted) {
         return auth.acts().contains(wanted.act())
                 && auth.covers(wanted.product())
                 && auth.from() <= wanted.time()

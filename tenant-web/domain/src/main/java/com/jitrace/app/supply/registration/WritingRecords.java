@@ -45,7 +45,7 @@ class WritingRecords {
     private final Commissioning commissioning;
     private final QuotaReservation reserving;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final ProductFiles files;
 
     @Inject
@@ -53,12 +53,12 @@ class WritingRecords {
             Commissioning commissioning,
             QuotaReservation reserving,
             Clock clock,
-            RandomGenerator chance,
+            RandomGenerator random,
             ProductFiles files) {
         this.commissioning = commissioning;
         this.reserving = reserving;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
         this.files = files;
     }
 
@@ -149,7 +149,7 @@ class WritingRecords {
 
     private byte[] salt() {
         byte[] salt = new byte[Opening.SALT_BYTES];
-        chance.nextBytes(salt);
+        random.nextBytes(salt);
         return salt;
     }
 }

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class AssemblyLinks {
     private final Databases databases;
-    private final BatchOwners references;
+    private final BatchOwners batchOwners;
 
     @Inject
-    AssemblyLinks(Databases databases, BatchOwners references) {
+    AssemblyLinks(Databases databases, BatchOwners batchOwners) {
         this.databases = databases;
-        this.references = references;
+        this.batchOwners = batchOwners;
     }
 
     /** What is or was built into these items. */
@@ -61,7 +61,7 @@ public class AssemblyLinks {
             List<Origin.Stretch> level, BiFunction<Genealogy, Origin.Stretch, List<Walk.Found>> question) {
         Map<Optional<OrganisationId>, List<Integer>> byBrand = new LinkedHashMap<>();
         for (int i = 0; i < level.size(); i++) {
-            byBrand.computeIfAbsent(references.owner(level.get(i).ref()), brand -> new ArrayList<>())
+            byBrand.computeIfAbsent(batchOwners.owner(level.get(i).ref()), brand -> new ArrayList<>())
                     .add(i);
         }
         List<List<Walk.Found>> found = new ArrayList<>(

@@ -17,14 +17,14 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class NamingProducts {
     private final Databases databases;
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final Catalogue catalogue;
     private final CurrentUser user;
 
     @Inject
-    NamingProducts(Databases databases, CodeLookup decoding, Catalogue catalogue, CurrentUser user) {
+    NamingProducts(Databases databases, CodeLookup codeLookup, Catalogue catalogue, CurrentUser user) {
         this.databases = databases;
-        this.decoding = decoding;
+        this.codeLookup = codeLookup;
         this.catalogue = catalogue;
         this.user = user;
     }
@@ -42,7 +42,7 @@ public class NamingProducts {
                         .uniqueResultOptional()
                         .isPresent());
         return told
-                ? decoding.locateFirst(ref)
+                ? codeLookup.locateFirst(ref)
                         .flatMap(item -> catalogue.find(item.brand(), item.productId()))
                         .map(Product::name)
                 : Optional.empty();

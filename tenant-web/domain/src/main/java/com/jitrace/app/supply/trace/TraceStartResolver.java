@@ -34,14 +34,14 @@ class TraceStartResolver {
     private static final Pattern LOT = Pattern.compile("[0-9a-f]{32}");
 
     private final Databases databases;
-    private final CodeLookup decoding;
+    private final CodeLookup codeLookup;
     private final ReadModel model;
     private final Lots lots;
 
     @Inject
-    TraceStartResolver(Databases databases, CodeLookup decoding, ReadModel model, Lots lots) {
+    TraceStartResolver(Databases databases, CodeLookup codeLookup, ReadModel model, Lots lots) {
         this.databases = databases;
-        this.decoding = decoding;
+        this.codeLookup = codeLookup;
         this.model = model;
         this.lots = lots;
     }
@@ -53,7 +53,7 @@ class TraceStartResolver {
     Optional<Origin> find(OrganisationId self, String typed) {
         String text = typed.trim();
 
-        Optional<IssuedItem> located = LabelText.code(text).flatMap(decoding::locate);
+        Optional<IssuedItem> located = LabelText.code(text).flatMap(codeLookup::locate);
         return databases.of(
                 self,
                 session -> located.flatMap(item -> item(session, item.ref(), item.index()))

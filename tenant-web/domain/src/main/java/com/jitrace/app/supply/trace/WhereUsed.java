@@ -74,13 +74,13 @@ public class WhereUsed {
     record Found(Items items, boolean cut) {}
 
     private final Databases databases;
-    private final BatchOwners references;
+    private final BatchOwners batchOwners;
     private final ReadModel model;
 
     @Inject
-    WhereUsed(Databases databases, BatchOwners references, ReadModel model) {
+    WhereUsed(Databases databases, BatchOwners batchOwners, ReadModel model) {
         this.databases = databases;
-        this.references = references;
+        this.batchOwners = batchOwners;
         this.model = model;
     }
 
@@ -122,7 +122,7 @@ public class WhereUsed {
     /** The items that directly contain these now. */
     private Items above(Items level) {
         Items above = new Items();
-        level.byRef.forEach((ref, bits) -> references
+        level.byRef.forEach((ref, bits) -> batchOwners
                 .owner(ref)
                 .ifPresent(owner -> databases.of(owner, session -> {
                     Run.Span span = new Run.Span(bits.nextSetBit(0), bits.length() - 1);

@@ -46,7 +46,7 @@ public class OutboxSender {
     private final Keyring keyring;
     private final ChainGateway chain;
     private final Clock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final OpeningDelivery openings;
 
     /** When the oldest statement of each organisation that is not final was accepted. */
@@ -71,13 +71,13 @@ public class OutboxSender {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    OutboxSender(Databases databases, Keyring keyring, ChainGateway chain, Clock clock, RandomGenerator chance) {
+    OutboxSender(Databases databases, Keyring keyring, ChainGateway chain, Clock clock, RandomGenerator random) {
         this.databases = databases;
         this.openings = new OpeningDelivery(databases);
         this.keyring = keyring;
         this.chain = chain;
         this.clock = clock;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** For tests without a container: sets what is injected otherwise. */
@@ -150,7 +150,7 @@ public class OutboxSender {
         long notAfter = Math.max(clock.millis(), chain.head().time()) + VALID_MILLIS;
         SecretKey secret = SecretKey.ofSeed(keyring.seed(session, organisation, key));
         SignedBatch batch = new BatchSigner(chain.genesis().chainId(), key.partyId(), key.keyId(), secret)
-                .sign(OrganisationId.random(chance).value(), notAfter, StatementText.read(row.statements()));
+                .sign(OrganisationId.random(random).value(), notAfter, StatementText.read(row.statements()));
         row.signed(batch.batchId(), BatchBytes.write(batch), notAfter, clock.millis());
     }
 

@@ -91,7 +91,7 @@ final class Journal {
                 for (Run run : Run.within(runs, span.first(), span.last())) {
                     if (!run.state().unit().isEmpty()
                             && after.apply(run.state()).unit().isEmpty()) {
-                        takeWarningAlong(ref, run);
+                        copyRecallFromUnit(ref, run);
                     }
                     if (all || slice.holds(run.state())) {
                         ItemEvent event = event(step, via, ref, run);
@@ -132,7 +132,7 @@ final class Journal {
     }
 
     /** Items taken out of a recalled unit stay recalled. */
-    private void takeWarningAlong(String ref, Run run) {
+    private void copyRecallFromUnit(String ref, Run run) {
         warnings.computeIfAbsent(
                         run.state().unit(), unit -> units.recalls(unit).stream().findFirst())
                 .ifPresent(flag -> {

@@ -52,10 +52,10 @@ class UnitDecisionTest {
                         List.of(Reason.UNKNOWN, Reason.NOT_AUTHORISED, Reason.WRONG_PART, Reason.RECALLED)));
         assertThat(judged.troubles())
                 .containsExactly(
-                        new PartUnit.Trouble("BATCH", new Run.Span(4, 6), List.of(Reason.RECALLED)),
-                        new PartUnit.Trouble(
+                        new PartUnit.FaultyRange("BATCH", new Run.Span(4, 6), List.of(Reason.RECALLED)),
+                        new PartUnit.FaultyRange(
                                 "BATCH", new Run.Span(7, 7), List.of(Reason.NOT_AUTHORISED, Reason.WRONG_PART)),
-                        new PartUnit.Trouble("BATCH", new Run.Span(8, 8), List.of(Reason.UNKNOWN)));
+                        new PartUnit.FaultyRange("BATCH", new Run.Span(8, 8), List.of(Reason.UNKNOWN)));
     }
 
     @Test
@@ -77,13 +77,13 @@ class UnitDecisionTest {
                 "b".repeat(32),
                 40,
                 List.of(
-                        new PartUnit.Trouble("D8F1C", new Run.Span(4, 6), List.of(Reason.RECALLED, Reason.ON_HOLD)),
-                        new PartUnit.Trouble("D8F1C", new Run.Span(9, 9), List.of(Reason.UNKNOWN))));
+                        new PartUnit.FaultyRange("D8F1C", new Run.Span(4, 6), List.of(Reason.RECALLED, Reason.ON_HOLD)),
+                        new PartUnit.FaultyRange("D8F1C", new Run.Span(9, 9), List.of(Reason.UNKNOWN))));
         assertThat(unit.written())
                 .hasToString("{\"parts\":[{\"first\":4,\"last\":6,\"reasons\":\"RECALLED ON_HOLD\",\"ref\":\"D8F1C\"},"
                         + "{\"first\":9,\"last\":9,\"reasons\":\"UNKNOWN\",\"ref\":\"D8F1C\"}]}");
         assertThat(PartUnit.read(unit.written().toString())).isEqualTo(unit.troubles());
-        assertThat(unit.troubles().stream().map(PartUnit.Trouble::shown)).containsExactly("D8F1C/4-6", "D8F1C/9");
+        assertThat(unit.troubles().stream().map(PartUnit.FaultyRange::shown)).containsExactly("D8F1C/4-6", "D8F1C/9");
         assertThat(unit.ownOf(List.of(Reason.RECALLED, Reason.ACCEPTED_OFFLINE)))
                 .containsExactly(Reason.ACCEPTED_OFFLINE);
     }

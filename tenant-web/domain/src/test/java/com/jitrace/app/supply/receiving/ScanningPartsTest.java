@@ -46,8 +46,8 @@ class ScanningPartsTest {
         return WORKS.gate(sampling);
     }
 
-    private static ListingAside.Lying lying(String label) {
-        return WORKS.clerk(ListingAside.class, it -> it.page(1)).stream()
+    private static ListingWaitingParts.WaitingPart lying(String label) {
+        return WORKS.clerk(ListingWaitingParts.class, it -> it.page(1)).stream()
                 .filter(one -> one.label().equals(label))
                 .findFirst()
                 .orElseThrow();
@@ -84,7 +84,7 @@ class ScanningPartsTest {
         WORKS.ship(10, 10);
         String gate = WORKS.gate(Sampling.NOTHING);
         assertThat(WORKS.scan(gate, WORKS.code(10))).isEqualTo(TOO_THICK);
-        ListingAside.Lying part = lying(WORKS.code(10));
+        ListingWaitingParts.WaitingPart part = lying(WORKS.code(10));
         assertThat(part.findings())
                 .singleElement()
                 .matches(one -> one.byMaker() && one.deviation().found().equals("2.61 mm"));
@@ -138,10 +138,10 @@ class ScanningPartsTest {
         works.ship(0, 1);
         works.scan(works.gate(Sampling.NOTHING), label);
         String unit =
-                works.clerk(ListingAside.class, it -> it.page(1)).getFirst().goods();
+                works.clerk(ListingWaitingParts.class, it -> it.page(1)).getFirst().goods();
         works.clerk(ClearingGates.class, it -> it.open(unit));
         String part =
-                works.clerk(ListingAside.class, it -> it.page(1)).getFirst().letInBy();
+                works.clerk(ListingWaitingParts.class, it -> it.page(1)).getFirst().letInBy();
         OverridingDecisions.Asking accepted =
                 works.clerk(OverridingDecisions.class, it -> it.askForPart(works.ref + "/0", "it is in"));
         assertThat(accepted).isInstanceOf(OverridingDecisions.NotAsked.class);
@@ -187,8 +187,8 @@ class ScanningPartsTest {
     }
 
     private static Map<String, PartState> errands(String gate) {
-        return WORKS.clerk(ListingAside.class, it -> it.errands(gate)).orElseThrow().stream()
-                .collect(Collectors.toMap(ListingAside.Lying::label, ListingAside.Lying::state));
+        return WORKS.clerk(ListingWaitingParts.class, it -> it.errands(gate)).orElseThrow().stream()
+                .collect(Collectors.toMap(ListingWaitingParts.WaitingPart::label, ListingWaitingParts.WaitingPart::state));
     }
 
     @Test
@@ -245,8 +245,8 @@ class ScanningPartsTest {
         WORKS.admin(
                 HoldingParts.class,
                 it -> it.lift(it.everOn("", WORKS.ref, 60).getFirst().id(), "unharmed"));
-        List<ListingAside.Lying> left = WORKS.clerk(ListingAside.class, it -> it.page(1));
-        assertThat(left).extracting(ListingAside.Lying::label).doesNotContain(WORKS.code(60), WORKS.code(61));
+        List<ListingWaitingParts.WaitingPart> left = WORKS.clerk(ListingWaitingParts.class, it -> it.page(1));
+        assertThat(left).extracting(ListingWaitingParts.WaitingPart::label).doesNotContain(WORKS.code(60), WORKS.code(61));
     }
 
     @Test

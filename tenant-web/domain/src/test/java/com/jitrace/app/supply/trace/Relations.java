@@ -17,9 +17,9 @@ public final class Relations {
     private final Databases databases;
     private final AssemblyLinks kinship;
 
-    public Relations(Databases databases, BatchOwners references) {
+    public Relations(Databases databases, BatchOwners batchOwners) {
         this.databases = databases;
-        this.kinship = new AssemblyLinks(databases, references);
+        this.kinship = new AssemblyLinks(databases, batchOwners);
     }
 
     /** The parts directly inside an item. */

@@ -20,7 +20,7 @@ class ChainAvailabilityTest {
     private Optional<Standstill> standstill = Optional.empty();
     private int asked;
 
-    private final ChainAvailability entrance = new ChainAvailability(chain(), new Clock() {
+    private final ChainAvailability chainAvailability = new ChainAvailability(chain(), new Clock() {
         @Override
         public Instant instant() {
             return Instant.ofEpochMilli(now);
@@ -52,28 +52,28 @@ class ChainAvailabilityTest {
 
     @Test
     void nothingNewComesInWhileTheNetworkStandsStillAndTheReasonIsSaid() {
-        entrance.mustBeOpen();
+        chainAvailability.mustBeOpen();
         standstill = Optional.of(TWO_OF_FOUR);
         now += ChainAvailability.LOOK_MILLIS;
-        assertThatThrownBy(entrance::mustBeOpen)
+        assertThatThrownBy(chainAvailability::mustBeOpen)
                 .isInstanceOfSatisfying(
                         ChainUnavailable.class, still -> assertThat(still.why()).isEqualTo(TWO_OF_FOUR))
                 .hasMessage("2 of 4 validators can be reached, 3 are needed");
         standstill = Optional.empty();
-        entrance.mustBeOpen();
+        chainAvailability.mustBeOpen();
     }
 
     @Test
     void theNodeIsAskedSeldomHoweverOftenPagesAsk() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(entrance.standstill()).isEmpty();
+            assertThat(chainAvailability.standstill()).isEmpty();
         }
         assertThat(asked).isEqualTo(1);
         now += ChainAvailability.LOOK_MILLIS - 1;
-        entrance.mustBeOpen();
+        chainAvailability.mustBeOpen();
         assertThat(asked).isEqualTo(1);
         now += 1;
-        entrance.mustBeOpen();
+        chainAvailability.mustBeOpen();
         assertThat(asked).isEqualTo(2);
     }
 }

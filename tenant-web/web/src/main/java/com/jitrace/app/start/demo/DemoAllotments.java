@@ -26,7 +26,7 @@ class DemoAllotments {
         this.clock = clock;
     }
 
-    void grant(DemoJourney.Cast cast, String supplier, DemoDesign.Products products, DemoJourney.Patience done) {
+    void grant(DemoJourney.Cast cast, String supplier, DemoDesign.Products products, DemoJourney.ChainWait done) {
         done.untilFinal(cast.brand(), authorising.authorise(supplier, scope(products)));
         for (String part : List.of(products.bottle(), products.cork())) {
             done.until(() -> allotting.grant(supplier, part, ALLOTTED_CODES) instanceof Allotting.Granted);

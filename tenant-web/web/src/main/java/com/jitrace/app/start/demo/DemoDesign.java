@@ -47,7 +47,7 @@ public class DemoDesign {
     }
 
     /** @param supplier the party that makes bottles and corks */
-    Products draw(DemoJourney.Cast cast, String supplier, DemoJourney.Patience done) {
+    Products draw(DemoJourney.Cast cast, String supplier, DemoJourney.ChainWait done) {
         if (describing.take(DemoJourney.csv("cellar.csv")) instanceof DescribingProducts.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());

@@ -32,7 +32,7 @@ public class DemoExport {
     }
 
     /** The columns of every item of a batch. */
-    List<String[]> lines(String ref, DemoJourney.InTheNameOf persons, DemoJourney.Patience patience) {
+    List<String[]> lines(String ref, DemoJourney.InTheNameOf persons, DemoJourney.ChainWait patience) {
         String request = persons.as("brand-admin@demo", () -> ask(ref));
         String job = persons.as("brand-admin-2@demo", () -> approve(request));
         return persons.as("brand-admin@demo", () -> {

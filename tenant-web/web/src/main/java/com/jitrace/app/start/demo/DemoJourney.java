@@ -53,7 +53,7 @@ public class DemoJourney {
         <T> T as(String login, Supplier<T> work);
     }
 
-    interface Patience {
+    interface ChainWait {
         /** Waits until a row of an outbox is final. */
         void untilFinal(OrganisationId organisation, long row);
 
@@ -118,7 +118,7 @@ public class DemoJourney {
         this.exports = exports;
     }
 
-    void travel(DemoFile demo, Cast cast, InTheNameOf persons, Patience done) {
+    void travel(DemoFile demo, Cast cast, InTheNameOf persons, ChainWait done) {
         List<Product> products = persons.as("brand-admin@demo", () -> describe(cast, done));
         String ref =
                 persons.as("brand-admin@demo", () -> order(cast, products.get(0).id(), CODES, done));
@@ -186,7 +186,7 @@ public class DemoJourney {
                 now + Duration.ofDays(365).toMillis());
     }
 
-    private List<Product> describe(Cast cast, Patience done) {
+    private List<Product> describe(Cast cast, ChainWait done) {
         if (describing.take(csv("catalogue.csv")) instanceof DescribingProducts.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
@@ -196,7 +196,7 @@ public class DemoJourney {
     }
 
     /** Adds a picture, signs and a vendor, with which a consumer can compare the item. */
-    private void illustrate(Cast cast, Product product, Patience done) {
+    private void illustrate(Cast cast, Product product, ChainWait done) {
         if (!(pictures.take(DemoPicture.bottle()) instanceof Pictures.Taken picture)) {
             throw new IllegalStateException("the demo's picture was not taken");
         }
@@ -223,7 +223,7 @@ public class DemoJourney {
     }
 
     /** Orders codes of a product, waits until they are certified, and returns the batch. */
-    String order(Cast cast, String product, int count, Patience done) {
+    String order(Cast cast, String product, int count, ChainWait done) {
         if (ordering.order(product, count) instanceof OrderingCodes.Ordered ordered) {
             done.until(() -> sent(ordered.ref()) > 0);
             done.untilFinal(cast.brand(), sent(ordered.ref()));
@@ -236,7 +236,7 @@ public class DemoJourney {
         return ordering.find(ref).orElseThrow().outboxId();
     }
 
-    static void move(OrganisationId who, Recorded recorded, Patience done) {
+    static void move(OrganisationId who, Recorded recorded, ChainWait done) {
         if (recorded instanceof Recorded.Waiting waiting) {
             waiting.outboxIds().forEach(row -> done.untilFinal(who, row));
         } else {

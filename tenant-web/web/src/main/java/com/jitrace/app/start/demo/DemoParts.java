@@ -71,7 +71,7 @@ public class DemoParts {
         this.organisations = organisations;
     }
 
-    void make(DemoFile demo, DemoJourney.Cast cast, DemoJourney.InTheNameOf persons, DemoJourney.Patience done) {
+    void make(DemoFile demo, DemoJourney.Cast cast, DemoJourney.InTheNameOf persons, DemoJourney.ChainWait done) {
         DemoSupply.Way way = new DemoSupply.Way(
                 cast.distributor(),
                 organisations
@@ -124,7 +124,7 @@ public class DemoParts {
     }
 
     /** Waits until the brand's read model has the shipment, scans the first parts, and waits until they are received. */
-    private void receive(String gate, List<String[]> codes, DemoJourney.Patience done) {
+    private void receive(String gate, List<String[]> codes, DemoJourney.ChainWait done) {
         String last = codes.get(codes.size() - 1)[CODE];
         done.until(() ->
                 tracing.readWay(last).stream().anyMatch(event -> event.act().equals("ship")));
@@ -147,7 +147,7 @@ public class DemoParts {
             DemoJourney.Cast cast,
             DemoDesign.Products products,
             DemoJourney.InTheNameOf persons,
-            DemoJourney.Patience done) {
+            DemoJourney.ChainWait done) {
         String ref = persons.as("brand-admin@demo", () -> journey.order(cast, products.magnum(), LET_IN, done));
         persons.as("brand-admin@demo", () -> {
             DemoJourney.move(
@@ -159,7 +159,7 @@ public class DemoParts {
         return exports.lines(ref, persons, done);
     }
 
-    private void assemble(DemoJourney.Cast cast, String[] magnum, List<String> parts, DemoJourney.Patience done) {
+    private void assemble(DemoJourney.Cast cast, String[] magnum, List<String> parts, DemoJourney.ChainWait done) {
         AssemblingItems.Scanned scanned = new AssemblingItems.Scanned(magnum[CODE], parts, List.of());
         DemoJourney.move(cast.brand(), assembling.assemble(scanned, true, Optional.of(REIMS)), done);
     }

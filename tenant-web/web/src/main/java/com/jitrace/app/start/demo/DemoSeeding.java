@@ -105,7 +105,7 @@ public class DemoSeeding {
         }
     }
 
-    private final class Waiting implements DemoJourney.Patience {
+    private final class Waiting implements DemoJourney.ChainWait {
         @Override
         public void untilFinal(OrganisationId organisation, long row) {
             awaitFinal(organisation, row);

@@ -43,7 +43,7 @@ public class DemoSupply {
      * @param measured the measured value of each piece; empty when the part number has no characteristics
      * @return the columns of their codes: item, gtin, code, link
      */
-    List<String[]> deliver(Way way, String product, List<String> measured, int pieces, DemoJourney.Patience done) {
+    List<String[]> deliver(Way way, String product, List<String> measured, int pieces, DemoJourney.ChainWait done) {
         if (!(drawing.draw(way.supplierParty(), product, pieces) instanceof DrawingCodes.Drawn drawn)) {
             throw new IllegalStateException("the demo's supplier may not draw codes of " + product);
         }
@@ -63,7 +63,7 @@ public class DemoSupply {
         return codes;
     }
 
-    private void register(Way way, String code, int number, List<String> measured, DemoJourney.Patience done) {
+    private void register(Way way, String code, int number, List<String> measured, DemoJourney.ChainWait done) {
         Measured values = new Measured(
                 measured.isEmpty()
                         ? Map.of()

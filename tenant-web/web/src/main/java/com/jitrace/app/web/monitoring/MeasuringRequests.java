@@ -18,13 +18,13 @@ public class MeasuringRequests implements Filter {
 
     private final RequestTimes times;
     private final RequestsInFlight inFlight;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
-    MeasuringRequests(RequestTimes times, RequestsInFlight inFlight, RandomGenerator chance) {
+    MeasuringRequests(RequestTimes times, RequestsInFlight inFlight, RandomGenerator random) {
         this.times = times;
         this.inFlight = inFlight;
-        this.chance = chance;
+        this.random = random;
     }
 
     @Override
@@ -36,7 +36,7 @@ public class MeasuringRequests implements Filter {
             answer.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             return;
         }
-        String id = String.format("%08x", chance.nextInt());
+        String id = String.format("%08x", random.nextInt());
         answer.setHeader(RequestId.HEADER, id);
         long begun = System.nanoTime();
         try (RequestId named = RequestId.begin(id)) {

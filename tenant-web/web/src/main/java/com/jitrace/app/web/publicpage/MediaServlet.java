@@ -30,13 +30,13 @@ public class MediaServlet extends HttpServlet {
     private static final Pattern PATH =
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9a-f]{64})(?:(-640)?\\.(jpg)|\\.(pdf|mp4|webm))");
 
-    private final transient BatchOwners references;
+    private final transient BatchOwners batchOwners;
     private final transient Pictures pictures;
     private final transient ProductFiles files;
 
     @Inject
-    public MediaServlet(BatchOwners references, Pictures pictures, ProductFiles files) {
-        this.references = references;
+    public MediaServlet(BatchOwners batchOwners, Pictures pictures, ProductFiles files) {
+        this.batchOwners = batchOwners;
         this.pictures = pictures;
         this.files = files;
     }
@@ -44,7 +44,7 @@ public class MediaServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path = PATH.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
-        Optional<OrganisationId> brand = path.matches() ? references.owner(path.group(1)) : Optional.empty();
+        Optional<OrganisationId> brand = path.matches() ? batchOwners.owner(path.group(1)) : Optional.empty();
         boolean given = brand.isPresent()
                 && (PICTURE.equals(path.group(4))
                         ? isPictureGiven(brand.get(), path, response)

@@ -45,7 +45,7 @@ public class PreviewServlet extends HttpServlet {
     private transient Organisations organisations;
 
     @Inject
-    private transient CodeLookup decoding;
+    private transient CodeLookup codeLookup;
 
     @Inject
     private transient Packs packs;
@@ -113,7 +113,7 @@ public class PreviewServlet extends HttpServlet {
         return ordering.all(0).stream()
                 .filter(batch -> batch.productId().equals(product.id()))
                 .map(CodeBatch::ref)
-                .flatMap(ref -> decoding.locateFirst(ref).stream())
+                .flatMap(ref -> codeLookup.locateFirst(ref).stream())
                 .findFirst();
     }
 

@@ -28,12 +28,12 @@ public class ProofLinkServlet extends HttpServlet {
     private static final int FOUR_DIGITS = 10_000;
 
     private final transient ShowingOwnership showing;
-    private final transient RandomGenerator chance;
+    private final transient RandomGenerator random;
 
     @Inject
-    public ProofLinkServlet(ShowingOwnership showing, RandomGenerator chance) {
+    public ProofLinkServlet(ShowingOwnership showing, RandomGenerator random) {
         this.showing = showing;
-        this.chance = chance;
+        this.random = random;
     }
 
     @Override
@@ -44,7 +44,7 @@ public class ProofLinkServlet extends HttpServlet {
         Language language = ItemServlet.chosen(request);
         String digits = Optional.ofNullable(request.getParameter("digits"))
                 .filter(given -> given.matches("[0-9]{4}"))
-                .orElseGet(() -> String.format(Locale.ROOT, "%04d", chance.nextInt(FOUR_DIGITS)));
+                .orElseGet(() -> String.format(Locale.ROOT, "%04d", random.nextInt(FOUR_DIGITS)));
         response.setStatus(link.isPresent() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_GONE);
         response.setHeader("Vary", "Accept, Accept-Language");
         if (ItemServlet.wantsJson(request)) {

@@ -20,14 +20,14 @@ class ReportPdfServer {
     private static final int COME_BACK_SECONDS = 5;
 
     private final MakingReportPdf making;
-    private final AnonymousRateLimits strangers;
+    private final AnonymousRateLimits rateLimits;
     private final Checker checker;
     private final BaseUrl baseUrl;
 
     @Inject
-    ReportPdfServer(MakingReportPdf making, AnonymousRateLimits strangers, Checker checker, BaseUrl baseUrl) {
+    ReportPdfServer(MakingReportPdf making, AnonymousRateLimits rateLimits, Checker checker, BaseUrl baseUrl) {
         this.making = making;
-        this.strangers = strangers;
+        this.rateLimits = rateLimits;
         this.checker = checker;
         this.baseUrl = baseUrl;
     }
@@ -42,7 +42,7 @@ class ReportPdfServer {
     /** Sends the PDF; when the client must wait, sends only the status and the time. */
     Answered answer(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
             throws IOException {
-        long wait = strangers.drawPaper(ClientAddress.of(request));
+        long wait = rateLimits.drawPaper(ClientAddress.of(request));
         if (wait > 0) {
             return later(response, TOO_MANY, wait);
         }

@@ -39,15 +39,15 @@ public class ReportServlet extends HttpServlet {
 
     private final transient Reporting reporting;
     private final transient CapturingVerdicts fixing;
-    private final transient AnonymousRateLimits strangers;
+    private final transient AnonymousRateLimits rateLimits;
     private final transient ReportPdfServer papers;
 
     @Inject
     public ReportServlet(
-            Reporting reporting, CapturingVerdicts fixing, AnonymousRateLimits strangers, ReportPdfServer papers) {
+            Reporting reporting, CapturingVerdicts fixing, AnonymousRateLimits rateLimits, ReportPdfServer papers) {
         this.reporting = reporting;
         this.fixing = fixing;
-        this.strangers = strangers;
+        this.rateLimits = rateLimits;
         this.papers = papers;
     }
 
@@ -114,7 +114,7 @@ public class ReportServlet extends HttpServlet {
             show(request, response, page);
             return;
         }
-        long wait = strangers.report(ClientAddress.of(request));
+        long wait = rateLimits.report(ClientAddress.of(request));
         if (wait > 0) {
             page.refuse(List.of("report.wait"));
             response.setStatus(TOO_MANY);

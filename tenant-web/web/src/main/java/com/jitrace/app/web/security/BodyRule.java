@@ -1,5 +1,8 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.RestOperation;
+import com.jitrace.app.web.security.operation.RestOperations;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,7 +46,7 @@ final class BodyRule implements Rule {
     }
 
     long limit(RequestFacts asked) {
-        return operations.find(asked).map(RestOperation::bodyBytesMax).orElseGet(() -> ofPage(asked));
+        return asked.among(operations).map(RestOperation::bodyBytesMax).orElseGet(() -> ofPage(asked));
     }
 
     private static long ofPage(RequestFacts asked) {

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.web.security.operation.RestOperations;
+import com.jitrace.app.web.security.operation.RestOperation;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,7 @@ final class KeyScopes {
     }
 
     Scope needed(RequestFacts asked) {
-        return operations.find(asked).map(RestOperation::scope).orElse(asked.reads() ? Scope.READ : Scope.ALL);
+        return asked.among(operations).map(RestOperation::scope).orElse(asked.reads() ? Scope.READ : Scope.ALL);
     }
 
     static Optional<Refusal> refuseWithout(Scope needed, Set<?> scopes) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.inject.Inject;
 import com.jitrace.app.organisation.account.NotAllowed;

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.operation.RestOperations;
+import com.jitrace.app.web.security.operation.RestOperation;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Locale;
@@ -58,6 +60,11 @@ record RequestFacts(
 
     boolean reads() {
         return READS.contains(method);
+    }
+
+    /** The REST method that it asks for; HEAD and OPTIONS count as GET. */
+    Optional<RestOperation> among(RestOperations operations) {
+        return operations.find(reads() ? "GET" : method, path, contentType);
     }
 
     boolean forProgram() {

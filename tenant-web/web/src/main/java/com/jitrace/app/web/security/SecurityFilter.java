@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.operation.RestOperations;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.ws.rs.Path;
@@ -59,10 +60,10 @@ public class SecurityFilter implements Filter {
     private final AnswerHeaders answerHeaders;
     private final Sessions sessions;
     private final CurrentUser currentUser;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
     @Inject
-    public SecurityFilter(WebSettings settings, Sessions sessions, CurrentUser currentUser, RandomGenerator chance, RestOperations operations) {
+    public SecurityFilter(WebSettings settings, Sessions sessions, CurrentUser currentUser, RandomGenerator random, RestOperations operations) {
         this.bodies = new BodyRule(operations);
         this.keyScopes = new KeyScopes(operations);
         HostRule hosts = new HostRule(settings);
@@ -71,7 +72,7 @@ public class SecurityFilter implements Filter {
         this.answerHeaders = new AnswerHeaders(settings.tls());
         this.sessions = sessions;
         this.currentUser = currentUser;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Produces the web settings, {@link Sessions} and {@link RestOperations} once. */
@@ -90,8 +91,8 @@ public class SecurityFilter implements Filter {
 
         @Produces
         @jakarta.inject.Singleton
-        Sessions sessions(WebSettings settings, RandomGenerator chance, Accounts accounts, KeptSessions kept) {
-            return new Sessions(settings.tls(), chance, accounts::standing, kept);
+        Sessions sessions(WebSettings settings, RandomGenerator random, Accounts accounts, KeptSessions kept) {
+            return new Sessions(settings.tls(), random, accounts::standing, kept);
         }
 
         @Produces
@@ -219,7 +220,7 @@ public class SecurityFilter implements Filter {
 
     private String nonce() {
         byte[] bytes = new byte[NONCE_BYTES];
-        chance.nextBytes(bytes);
+        random.nextBytes(bytes);
         return Base64.getUrlEncoder().encodeToString(bytes);
     }
 }

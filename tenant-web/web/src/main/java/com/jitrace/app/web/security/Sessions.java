@@ -39,13 +39,13 @@ public final class Sessions {
     }
 
     private final boolean tls;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Standings standings;
     private final KeptSessions kept;
 
-    Sessions(boolean tls, RandomGenerator chance, Standings standings, KeptSessions kept) {
+    Sessions(boolean tls, RandomGenerator random, Standings standings, KeptSessions kept) {
         this.tls = tls;
-        this.chance = chance;
+        this.random = random;
         this.standings = standings;
         this.kept = kept;
     }
@@ -57,7 +57,7 @@ public final class Sessions {
     /** Adds a secret to a new session. */
     void bind(HttpSession session, HttpServletResponse response) {
         byte[] secret = new byte[SECRET_BYTES];
-        chance.nextBytes(secret);
+        random.nextBytes(secret);
         String text = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
         session.setAttribute(SECRET_HASH, hash(text));
         response.addCookie(cookie(text, -1));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.provider.CsvSource;
 import com.jitrace.app.json.JsonFactory;
 import org.junit.jupiter.api.Test;
-import com.jitrace.app.web.security.RestOperation;
+import com.jitrace.app.web.security.operation.RestOperation;
 import java.util.stream.Stream;
 import java.util.List;
 import com.jitrace.app.web.testing.ApiDescription;

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.operation.RestOperations;
 import com.jitrace.app.web.testing.WebBeans;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ReadListener;

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ApplicationPage {
     private final FollowingApplication following;
-    private final AnonymousRateLimits strangers;
+    private final AnonymousRateLimits rateLimits;
     private final Shell shell;
     private @Nullable Optional<FollowingApplication.Standing> standing;
     private String login = "";
 
     @Inject
-    ApplicationPage(FollowingApplication following, AnonymousRateLimits strangers, Shell shell) {
+    ApplicationPage(FollowingApplication following, AnonymousRateLimits rateLimits, Shell shell) {
         this.following = following;
-        this.strangers = strangers;
+        this.rateLimits = rateLimits;
         this.shell = shell;
     }
 
@@ -123,7 +123,7 @@ public class ApplicationPage {
     }
 
     public @Nullable String look() {
-        long wait = strangers.lookForProof(shell.address());
+        long wait = rateLimits.lookForProof(shell.address());
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }
@@ -134,7 +134,7 @@ public class ApplicationPage {
     }
 
     public @Nullable String open() {
-        long wait = strangers.useLink(shell.address());
+        long wait = rateLimits.useLink(shell.address());
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }

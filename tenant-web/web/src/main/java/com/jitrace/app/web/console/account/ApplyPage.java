@@ -33,7 +33,7 @@ public class ApplyPage {
             "apply.codes-bad", "codes");
 
     private final Applying applying;
-    private final AnonymousRateLimits strangers;
+    private final AnonymousRateLimits rateLimits;
     private final Shell shell;
     private String legalName = "";
     private String displayName = "";
@@ -45,14 +45,14 @@ public class ApplyPage {
     private long codes = 10_000;
 
     @Inject
-    ApplyPage(Applying applying, AnonymousRateLimits strangers, Shell shell) {
+    ApplyPage(Applying applying, AnonymousRateLimits rateLimits, Shell shell) {
         this.applying = applying;
-        this.strangers = strangers;
+        this.rateLimits = rateLimits;
         this.shell = shell;
     }
 
     public @Nullable String apply() {
-        long wait = strangers.apply(shell.address());
+        long wait = rateLimits.apply(shell.address());
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }

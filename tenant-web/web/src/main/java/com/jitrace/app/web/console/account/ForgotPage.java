@@ -16,18 +16,18 @@ public class ForgotPage {
     private boolean asked;
 
     private final PasswordLinks links;
-    private final AnonymousRateLimits strangers;
+    private final AnonymousRateLimits rateLimits;
     private final Shell shell;
 
     @Inject
-    ForgotPage(PasswordLinks links, AnonymousRateLimits strangers, Shell shell) {
+    ForgotPage(PasswordLinks links, AnonymousRateLimits rateLimits, Shell shell) {
         this.links = links;
-        this.strangers = strangers;
+        this.rateLimits = rateLimits;
         this.shell = shell;
     }
 
     public @Nullable String send() {
-        long wait = strangers.useLink(shell.address());
+        long wait = rateLimits.useLink(shell.address());
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }

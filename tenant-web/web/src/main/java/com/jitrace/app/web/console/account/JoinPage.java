@@ -16,8 +16,8 @@ public class JoinPage extends LinkForm {
     private final Invitations invitations;
 
     @Inject
-    JoinPage(Invitations invitations, AnonymousRateLimits strangers, Shell shell) {
-        super(strangers, shell);
+    JoinPage(Invitations invitations, AnonymousRateLimits rateLimits, Shell shell) {
+        super(rateLimits, shell);
         this.invitations = invitations;
     }
 

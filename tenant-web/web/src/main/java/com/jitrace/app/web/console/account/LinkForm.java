@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A form for choosing a password, opened by a link that works once. Its user is not signed in. */
 public abstract class LinkForm {
-    private final AnonymousRateLimits strangers;
+    private final AnonymousRateLimits rateLimits;
     private final Shell shell;
     private String password = "";
 
-    LinkForm(AnonymousRateLimits strangers, Shell shell) {
-        this.strangers = strangers;
+    LinkForm(AnonymousRateLimits rateLimits, Shell shell) {
+        this.rateLimits = rateLimits;
         this.shell = shell;
     }
 
@@ -21,7 +21,7 @@ public abstract class LinkForm {
     /** Goes to the sign-in page with a message, or stays with the fault. Clients from an address prefix with many attempts must wait. */
     @Nullable
     String settle(String done) {
-        long wait = strangers.useLink(shell.address());
+        long wait = rateLimits.useLink(shell.address());
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }

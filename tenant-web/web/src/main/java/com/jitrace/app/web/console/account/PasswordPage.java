@@ -15,8 +15,8 @@ public class PasswordPage extends LinkForm {
     private final PasswordLinks links;
 
     @Inject
-    PasswordPage(PasswordLinks links, AnonymousRateLimits strangers, Shell shell) {
-        super(strangers, shell);
+    PasswordPage(PasswordLinks links, AnonymousRateLimits rateLimits, Shell shell) {
+        super(rateLimits, shell);
         this.links = links;
     }
 

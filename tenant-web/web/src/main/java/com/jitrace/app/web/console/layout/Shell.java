@@ -39,7 +39,7 @@ public class Shell {
 
     private final CurrentUser user;
     private final SigningIn desk;
-    private final ChainAvailability entrance;
+    private final ChainAvailability chainAvailability;
     private final WebSettings settings;
     private final PasskeySignIn passkeySignIn;
     private @Nullable Texts texts;
@@ -49,12 +49,12 @@ public class Shell {
     Shell(
             CurrentUser user,
             SigningIn desk,
-            ChainAvailability entrance,
+            ChainAvailability chainAvailability,
             WebSettings settings,
             PasskeySignIn passkeySignIn) {
         this.user = user;
         this.desk = desk;
-        this.entrance = entrance;
+        this.chainAvailability = chainAvailability;
         this.settings = settings;
         this.passkeySignIn = passkeySignIn;
     }
@@ -114,7 +114,7 @@ public class Shell {
 
     /** The message while the network certifies no blocks, or "". */
     public String standstill() {
-        return entrance.standstill()
+        return chainAvailability.standstill()
                 .map(why -> say("standstill.banner", sentence(why)))
                 .orElse("");
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.supply.purchasing.OrderingParts;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.Severity;
-import com.jitrace.app.supply.receiving.ListingAside;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.WorkWaiting;
@@ -20,14 +20,14 @@ import java.util.List;
 class ManufacturerWaiting implements WorkWaiting {
     private static final String NOTICES = "/console/quality.xhtml";
 
-    private final ListingAside aside;
+    private final ListingWaitingParts waitingParts;
     private final OrderingParts orders;
     private final ReadingNotices notices;
     private final Shell shell;
 
     @Inject
-    ManufacturerWaiting(ListingAside aside, OrderingParts orders, ReadingNotices notices, Shell shell) {
-        this.aside = aside;
+    ManufacturerWaiting(ListingWaitingParts waitingParts, OrderingParts orders, ReadingNotices notices, Shell shell) {
+        this.waitingParts = waitingParts;
         this.orders = orders;
         this.notices = notices;
         this.shell = shell;
@@ -38,7 +38,7 @@ class ManufacturerWaiting implements WorkWaiting {
         List<Todo> all = new ArrayList<>();
         boolean brand = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
         if (brand || who.has(Role.CLERK)) {
-            add(all, "aside", aside.count(), "/console/aside.xhtml", false);
+            add(all, "aside", waitingParts.count(), "/console/aside.xhtml", false);
         }
         if (brand) {
             List<QualityNotice> open =

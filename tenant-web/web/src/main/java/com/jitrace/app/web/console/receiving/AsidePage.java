@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.supply.receiving.ListingAside;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class AsidePage {
     private String words = "";
-    private @Nullable List<ListingAside.Lying> rows;
+    private @Nullable List<ListingWaitingParts.WaitingPart> rows;
 
-    private final ListingAside listing;
+    private final ListingWaitingParts listing;
     private final ClearingGates clearing;
     private final OverridingDecisions overriding;
     private final Shell shell;
     private final Here here;
 
     @Inject
-    AsidePage(ListingAside listing, ClearingGates clearing, OverridingDecisions overriding, Shell shell, Here here) {
+    AsidePage(ListingWaitingParts listing, ClearingGates clearing, OverridingDecisions overriding, Shell shell, Here here) {
         this.listing = listing;
         this.clearing = clearing;
         this.overriding = overriding;
@@ -33,7 +33,7 @@ public class AsidePage {
         this.here = here;
     }
 
-    public List<ListingAside.Lying> rows() {
+    public List<ListingWaitingParts.WaitingPart> rows() {
         if (rows == null) {
             rows = listing.page(here.pageNumber());
         }
@@ -41,7 +41,7 @@ public class AsidePage {
     }
 
     public boolean isFull() {
-        return rows().size() == ListingAside.ROWS_MAX;
+        return rows().size() == ListingWaitingParts.ROWS_MAX;
     }
 
     /** The goods that the open dialog is about. */

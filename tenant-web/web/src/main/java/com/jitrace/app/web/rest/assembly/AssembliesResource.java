@@ -10,7 +10,7 @@ import com.jitrace.app.web.rest.assembly.BenchRequest.PieceCountRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.ScrapRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.PartRemovalRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.AssemblyRequest;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;

@@ -11,7 +11,7 @@ import com.jitrace.app.web.rest.Answers;
 import jakarta.inject.Inject;
 import com.jitrace.app.organisation.account.Allowed;
 import jakarta.ws.rs.core.Response;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Produces;
 import com.jitrace.app.supply.assembly.CheckingItems;

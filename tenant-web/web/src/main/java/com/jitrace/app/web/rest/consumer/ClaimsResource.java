@@ -6,7 +6,7 @@ import com.jitrace.app.consumer.ownership.Purchase;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;

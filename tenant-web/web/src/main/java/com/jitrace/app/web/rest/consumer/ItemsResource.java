@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

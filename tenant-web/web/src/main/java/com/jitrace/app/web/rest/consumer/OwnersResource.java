@@ -9,7 +9,7 @@ import com.jitrace.app.consumer.ownership.OwnerRelay;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.chain.entry.OwnersWord;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.RecoveringItems;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
 import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;

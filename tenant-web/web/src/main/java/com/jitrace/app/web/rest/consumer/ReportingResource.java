@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -56,7 +56,7 @@ public class ReportingResource {
     private CapturingVerdicts fixing;
 
     @Inject
-    private AnonymousRateLimits strangers;
+    private AnonymousRateLimits rateLimits;
 
     @Inject
     private HttpServletRequest http;
@@ -75,7 +75,7 @@ public class ReportingResource {
             throw Requests.refuse(
                     "REGION", "The region must be an ISO 3166-2 code like DE-HH, or the name of one region.");
         }
-        long wait = strangers.report(ClientAddress.of(http));
+        long wait = rateLimits.report(ClientAddress.of(http));
         if (wait > 0) {
             throw new WebApplicationException(RestProblems.response(new Problem(
                     TOO_MANY, "TOO_MANY", "Too many reports", "Wait " + wait + " seconds, then try again.")));

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.KeepingShelves;
+import com.jitrace.app.consumer.ownership.OwnerBackups;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -26,7 +26,7 @@ public class ShelvesResource {
     public record ShelfContent(@Schema(description = "The encrypted list, in base64; empty when there is none") String content) {}
 
     @Inject
-    private KeepingShelves shelves;
+    private OwnerBackups backups;
 
     @Inject
     private AnonymousRateLimits visitors;
@@ -39,13 +39,13 @@ public class ShelvesResource {
     @Operation(operationId = "writeShelf", summary = "Keep an owner's encrypted list")
     public void write(ShelfRequest request) {
         String name = request.name();
-        if (shelves.read(name).isEmpty()) {
+        if (backups.read(name).isEmpty()) {
             OwnerCalls.unlessTooSoon(visitors.makeShelf(ClientAddress.of(http)));
         }
-        if (!shelves.write(name, request.content())) {
+        if (!backups.write(name, request.content())) {
             throw Requests.refuse(
                     "SHELF",
-                    "A name has 64 hex digits, a content up to " + KeepingShelves.CONTENT_CHARACTERS_MAX
+                    "A name has 64 hex digits, a content up to " + OwnerBackups.CONTENT_CHARACTERS_MAX
                             + " characters of base64.");
         }
     }
@@ -55,6 +55,6 @@ public class ShelvesResource {
     @Consumes("application/json")
     @Operation(operationId = "readShelf", summary = "Fetch an owner's encrypted list")
     public ShelfContent read(ShelfName request) {
-        return new ShelfContent(shelves.read(request.name()).orElse(""));
+        return new ShelfContent(backups.read(request.name()).orElse(""));
     }
 }

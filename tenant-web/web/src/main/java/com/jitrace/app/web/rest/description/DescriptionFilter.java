@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.description;
 
 import java.util.Set;
-import com.jitrace.app.web.security.RestOperation;
+import com.jitrace.app.web.security.operation.RestOperation;
 import jakarta.ws.rs.Consumes;
 import java.util.Map;
 import java.util.List;

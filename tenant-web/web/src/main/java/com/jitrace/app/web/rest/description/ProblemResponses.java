@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.description;
 
-import com.jitrace.app.web.security.RestOperation;
+import com.jitrace.app.web.security.operation.RestOperation;
 import java.util.List;
 import com.jitrace.app.web.security.Problem;
 import java.util.function.Predicate;

@@ -6,7 +6,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Answers;
@@ -15,7 +15,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.receiving.DecidedScans;
-import com.jitrace.app.supply.receiving.ListingAside;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.receiving.TakingSnapshots;
@@ -68,7 +68,7 @@ public class GatesResource {
     private TakingSnapshots snapshots;
 
     @Inject
-    private ListingAside aside;
+    private ListingWaitingParts waitingParts;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
@@ -144,7 +144,7 @@ public class GatesResource {
     @Path("{gate}/errands")
     @Operation(operationId = "listGateErrands", summary = "List what to fetch, measure or take out")
     public List<GateErrand> errands(@PathParam("gate") String gate) {
-        return aside.errands(gate).orElseThrow(Requests::notFound).stream()
+        return waitingParts.errands(gate).orElseThrow(Requests::notFound).stream()
                 .map(one -> new GateErrand(one.label(), one.origin().part(), one.parts(), one.errand()))
                 .toList();
     }

@@ -1,11 +1,13 @@
 package com.jitrace.app.web.rest.gate;
 
+import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.core.Context;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import jakarta.ws.rs.Consumes;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -16,7 +18,7 @@ import java.util.Optional;
 import jakarta.enterprise.context.RequestScoped;
 import com.jitrace.app.web.rest.Answers;
 import jakarta.inject.Inject;
-import com.jitrace.app.supply.receiving.ListingAside;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import jakarta.ws.rs.core.Response;
 import com.jitrace.app.supply.receiving.ClearingGates;
 import jakarta.ws.rs.POST;
@@ -45,7 +47,7 @@ public class QuarantinedGoodsResource {
             @Schema(description = "The decision that /scans/{scan}/overrides can ask to overrule") Optional<String> scan,
             @Schema(description = "Whether a request to let it in is pending") boolean asked,
             @Schema(description = "Milliseconds since 1970") long since) {
-        static QuarantinedGoods of(ListingAside.Lying one) {
+        static QuarantinedGoods of(ListingWaitingParts.WaitingPart one) {
             return new QuarantinedGoods(one.goods(), one.label(), one.origin().part(), one.origin().supplier(), one.origin().gate(), one.parts(),
                     GateReason.of(one.reasons()), GateDeviation.of(one.findings()), one.errand(), Optional.of(one.scan()).filter(id -> !id.isEmpty()), one.asked(), one.since());
         }
@@ -56,21 +58,22 @@ public class QuarantinedGoodsResource {
     public record OpenedUnit(@Schema(description = "Parts that came in") int accepted, @Schema(description = "Parts that stay at the gate, loose") int quarantined) {}
 
     @Inject
-    private ListingAside listing;
+    private ListingWaitingParts listing;
 
     @Inject
     private ClearingGates clearing;
 
     @GET
-    @Operation(operationId = "listQuarantinedGoods", summary = "List what lies at the gates", description = "Newest first, 100 rows a page. A full page has a header Link to the next one.")
+    @Operation(operationId = "listQuarantinedGoods", summary = "List the goods that wait at the gates", description = "Newest first, 100 rows a page. A full page has a header Link to the next one.")
     @APIResponseSchema(value = QuarantinedGoods[].class, responseCode = "200")
-    public Response all(@QueryParam("page") @DefaultValue("1") @Parameter(description = "The first is 1") String page) {
+    public Response all(@QueryParam("page") @DefaultValue("1") @Parameter(description = "The first is 1") String page, @Context UriInfo address) {
         if (!page.matches("[1-9][0-9]{0,5}")) {
             throw Requests.refuse("FIELD_FORM", "The parameter \"page\" must be a whole number from 1 to 999999.");
         }
         int number = Integer.parseInt(page);
         List<QuarantinedGoods> rows = listing.page(number).stream().map(QuarantinedGoods::of).toList();
-        return new Slice((number - 1) * ListingAside.ROWS_MAX, ListingAside.ROWS_MAX, "/api/v1/quarantined-goods?page=" + (number + 1)).answer(rows, rows.size());
+        Response.ResponseBuilder answer = Response.ok(rows);
+        return (rows.size() < ListingWaitingParts.ROWS_MAX ? answer : answer.header("Link", Slice.linkToNext(address, "page", number + 1))).build();
     }
 
     @POST

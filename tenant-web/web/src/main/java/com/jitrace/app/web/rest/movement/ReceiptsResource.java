@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.ws.rs.core.Response;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.ws.rs.POST;
 import jakarta.enterprise.context.RequestScoped;
 import com.jitrace.app.web.rest.Answers;

@@ -105,7 +105,7 @@ public class ApplicationsResource {
     private JudgingApplications judging;
 
     @Inject
-    private AnonymousRateLimits strangers;
+    private AnonymousRateLimits rateLimits;
 
     @Inject
     private HttpServletRequest http;
@@ -115,7 +115,7 @@ public class ApplicationsResource {
     @Operation(operationId = "applyAsBrand", summary = "Apply as a brand", description = "A few in a quarter of an hour for each address prefix.")
     @APIResponseSchema(value = ApplicationReceipt.class, responseCode = "201")
     public Response apply(ApplicationRequest request) {
-        long wait = strangers.apply(ClientAddress.of(http));
+        long wait = rateLimits.apply(ClientAddress.of(http));
         if (wait > 0) {
             throw new WebApplicationException(RestProblems.response(new Problem(
                     TOO_MANY, "TOO_MANY", "Too many applications", "Wait " + wait + " seconds, then try again.")));

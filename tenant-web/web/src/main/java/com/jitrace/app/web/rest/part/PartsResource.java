@@ -4,7 +4,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import java.util.List;
 import com.jitrace.app.supply.part.Tracing;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;

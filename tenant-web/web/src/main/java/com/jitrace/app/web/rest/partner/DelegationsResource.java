@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.part.Delegating;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;

@@ -34,7 +34,7 @@ public class InvitationsResource {
     private Invitations invitations;
 
     @Inject
-    private AnonymousRateLimits strangers;
+    private AnonymousRateLimits rateLimits;
 
     @Inject
     private HttpServletRequest http;
@@ -45,7 +45,7 @@ public class InvitationsResource {
     @Operation(operationId = "acceptInvitation", summary = "Open an account with an invitation")
     @APIResponseSchema(value = OpenedAccount.class, responseCode = "201")
     public Response accept(InvitationAcceptance request) {
-        long wait = strangers.useLink(ClientAddress.of(http));
+        long wait = rateLimits.useLink(ClientAddress.of(http));
         if (wait > 0) {
             return RestProblems.response(
                     new Problem(TOO_MANY, "TOO_MANY", "Too many tries", "Wait " + wait + " seconds, then try again."));

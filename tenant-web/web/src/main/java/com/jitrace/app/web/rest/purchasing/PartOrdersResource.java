@@ -6,7 +6,7 @@ import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
 import java.util.function.Supplier;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.supply.purchasing.OrderingParts;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.Path;

@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import jakarta.ws.rs.core.Response;
 import com.jitrace.app.supply.receiving.ClearingGates;
 import com.jitrace.app.web.rest.Submitted;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Produces;

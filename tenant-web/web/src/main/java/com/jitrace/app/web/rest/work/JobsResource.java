@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.job.JobHistory;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;

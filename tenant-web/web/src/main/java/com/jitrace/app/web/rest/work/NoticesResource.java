@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.notification.Notifications;
-import com.jitrace.app.web.security.NeedsScope;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -39,7 +39,7 @@ public class NoticesResource {
     public record NotificationsSeen(@Schema(description = "The id of a notification") long upTo) {}
 
     @Inject
-    private Notifications notices;
+    private Notifications notifications;
 
     @GET
     @Allowed({
@@ -57,7 +57,7 @@ public class NoticesResource {
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = NotificationAnswer[].class)))
     public Response unseen(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
-        List<NotificationAnswer> rows = notices.unseenBefore(OlderRows.before(before)).stream()
+        List<NotificationAnswer> rows = notifications.unseenBefore(OlderRows.before(before)).stream()
                 .map(notice -> new NotificationAnswer(notice.id(), notice.kind(), notice.argument(), notice.toldAt()))
                 .toList();
         return OlderRows.answer(rows, Notifications.ROWS_MAX, last -> "notices?before=" + last.id());
@@ -69,6 +69,6 @@ public class NoticesResource {
     @NeedsScope(Scope.READ)
     @Operation(operationId = "markNotificationsSeen", summary = "Mark notifications as seen", description = "The newest " + Notifications.ROWS_MAX + " unseen ones up to and including this id.")
     public void seen(NotificationsSeen request) {
-        notices.seen(request.upTo());
+        notifications.seen(request.upTo());
     }
 }

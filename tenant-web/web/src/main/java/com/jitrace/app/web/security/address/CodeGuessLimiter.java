@@ -65,9 +65,9 @@ public class CodeGuessLimiter {
             .build();
 
     @Inject
-    CodeGuessLimiter(Clock clock, RandomGenerator chance) {
+    CodeGuessLimiter(Clock clock, RandomGenerator random) {
         this.clock = clock;
-        chance.nextBytes(key);
+        random.nextBytes(key);
     }
 
     /** The price of an answer about an unknown code. */

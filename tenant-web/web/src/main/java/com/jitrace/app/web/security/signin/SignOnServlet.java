@@ -44,7 +44,7 @@ public class SignOnServlet extends HttpServlet {
     private transient WebSettings settings;
 
     @Inject
-    private transient RandomGenerator chance;
+    private transient RandomGenerator random;
 
     /** The organisation at whose provider this browser signed in last. */
     public static Optional<String> lastOrganisation(HttpServletRequest request) {
@@ -73,7 +73,7 @@ public class SignOnServlet extends HttpServlet {
     }
 
     private String begin(HttpServletResponse response, OrganisationId organisation) throws ProviderFault {
-        String attempt = Secrets.random(chance);
+        String attempt = Secrets.random(random);
         response.addCookie(Sessions.secretCookie(cookieName(), attempt, ATTEMPT_SECONDS_MAX, settings.tls()));
         return signOn.begin(organisation, attempt).toString();
     }

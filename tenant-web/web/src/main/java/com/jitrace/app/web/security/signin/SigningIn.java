@@ -31,18 +31,18 @@ public class SigningIn {
     private final SecurityContext security;
     private final Sessions sessions;
     private final SignInDelay delay;
-    private final AnonymousRateLimits strangers;
+    private final AnonymousRateLimits rateLimits;
 
     @Inject
-    SigningIn(SecurityContext security, Sessions sessions, SignInDelay delay, AnonymousRateLimits strangers) {
+    SigningIn(SecurityContext security, Sessions sessions, SignInDelay delay, AnonymousRateLimits rateLimits) {
         this.security = security;
         this.sessions = sessions;
         this.delay = delay;
-        this.strangers = strangers;
+        this.rateLimits = rateLimits;
     }
 
     public Outcome signIn(HttpServletRequest request, HttpServletResponse response, String name, String password) {
-        long wait = strangers.signIns().waitSeconds(ClientAddress.of(request));
+        long wait = rateLimits.signIns().waitSeconds(ClientAddress.of(request));
         if (wait > 0) {
             return new Wait(wait);
         }
@@ -54,7 +54,7 @@ public class SigningIn {
             return new Welcome();
         }
         delay.throwIfBusy();
-        strangers.signIns().tried(ClientAddress.of(request));
+        rateLimits.signIns().tried(ClientAddress.of(request));
         return delay.seconds() > 0 ? new Wait(delay.seconds()) : new Wrong();
     }
 

@@ -1,4 +1,4 @@
-package com.jitrace.app.web.security;
+package com.jitrace.app.web.security.operation;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

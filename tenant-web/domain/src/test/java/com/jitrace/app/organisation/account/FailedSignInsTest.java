@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.FollowingApplication;
-import com.jitrace.app.organisation.credential.WrongTries;
+import com.jitrace.app.organisation.credential.FailedSignIns;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
-class WrongTriesTest {
+class FailedSignInsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final SignedIn ADMIN =
             TestOrganisation.partner(APPLICATION, "Guessed").person(Role.DISTRIBUTOR);
@@ -41,14 +41,14 @@ class WrongTriesTest {
 
     @Test
     void guessesFromManyNetsLeaveEachNetOneTryForADay() {
-        WrongTries tries = APPLICATION.the(WrongTries.class);
-        for (int net = 0; net <= WrongTries.ALL_NETS_TRIES_MAX; net++) {
-            assertThat(tries.take("many", "net " + net)).isZero();
+        FailedSignIns failedSignIns = APPLICATION.the(FailedSignIns.class);
+        for (int net = 0; net <= FailedSignIns.ALL_NETS_TRIES_MAX; net++) {
+            assertThat(failedSignIns.take("many", "net " + net)).isZero();
         }
-        assertThat(tries.take("many", "net 0")).isEqualTo(900);
+        assertThat(failedSignIns.take("many", "net 0")).isEqualTo(900);
         APPLICATION.clock().move(Duration.ofHours(25));
-        tries.forgetOld();
-        assertThat(List.of(tries.take("many", "net 0"), tries.take("many", "net 0")))
+        failedSignIns.forgetOld();
+        assertThat(List.of(failedSignIns.take("many", "net 0"), failedSignIns.take("many", "net 0")))
                 .containsOnly(0L);
     }
 

@@ -1,4 +1,4 @@
-package com.jitrace.app.web.security;
+package com.jitrace.app.web.security.operation;
 
 import com.jitrace.app.organisation.account.Scope;
 import java.lang.annotation.ElementType;

@@ -1,4 +1,4 @@
-package com.jitrace.app.web.security;
+package com.jitrace.app.web.security.operation;
 
 import java.util.Optional;
 import com.jitrace.app.organisation.account.Role;
@@ -55,9 +55,7 @@ public record RestOperation(Method method) {
     }
 
     public long bodyBytesMax() {
-        return annotation(BodyLimit.class)
-                .map(limit -> (long) limit.mebibytes() << 20)
-                .orElse(BodyRule.FORM_BYTES_MAX);
+        return (long) annotation(BodyLimit.class).map(BodyLimit::mebibytes).orElse(1) << 20;
     }
 
     boolean consumes(String contentType) {

@@ -22,10 +22,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Lists what lies at the gates: to fetch, to measure, or to decide about. */
+/** Lists the parts that wait at a gate to be fetched, measured or decided about. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-public class ListingAside {
+public class ListingWaitingParts {
     /** Most parts and units in one list. */
     public static final int ROWS_MAX = 100;
 
@@ -58,7 +58,7 @@ public class ListingAside {
      * @param scan the decision that a second person can overrule, or ""
      * @param asked whether a request to let it in waits
      */
-    public record Lying(
+    public record WaitingPart(
             String goods,
             String label,
             Origin origin,
@@ -109,7 +109,7 @@ public class ListingAside {
     private final CurrentUser user;
 
     @Inject
-    ListingAside(Databases databases, FactFinding finding, CodeLookup codes, UnitLabels labels, CurrentUser user) {
+    ListingWaitingParts(Databases databases, FactFinding finding, CodeLookup codes, UnitLabels labels, CurrentUser user) {
         this.databases = databases;
         this.finding = finding;
         this.codes = codes;
@@ -131,12 +131,12 @@ public class ListingAside {
     }
 
     /** What lies at any gate, newest first; the first page is 1. */
-    public List<Lying> page(int page) {
+    public List<WaitingPart> page(int page) {
         return list(Sql.of("TRUE"), (page - 1L) * ROWS_MAX);
     }
 
     /** What the clerk of this gate must still fetch, measure or take out of the stock; newest first. */
-    public Optional<List<Lying>> errands(String gate) {
+    public Optional<List<WaitingPart>> errands(String gate) {
         return databases
                 .of(
                         user.required().organisation(),
@@ -148,7 +148,7 @@ public class ListingAside {
                         0));
     }
 
-    private List<Lying> list(Sql wanted, long offset) {
+    private List<WaitingPart> list(Sql wanted, long offset) {
         OwnParties self = finding.self(user.required().organisation());
         return databases.of(self.organisation(), session -> {
             List<String> asked = Sql.of(
@@ -160,7 +160,7 @@ public class ListingAside {
         });
     }
 
-    private Lying read(Session session, ResultSet row, List<String> asked) throws SQLException {
+    private WaitingPart read(Session session, ResultSet row, List<String> asked) throws SQLException {
         String goods = row.getString("goods");
         boolean loose = goods.contains("/");
         String label = loose
@@ -183,7 +183,7 @@ public class ListingAside {
                         && found.judged().isOverridable())
                 .map(GateScan::id)
                 .orElse("");
-        return new Lying(
+        return new WaitingPart(
                 goods,
                 label,
                 new Origin(row.getString("part"), row.getString("supplier"), row.getString("gate_name")),

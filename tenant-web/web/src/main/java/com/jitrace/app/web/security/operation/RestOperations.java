@@ -1,4 +1,4 @@
-package com.jitrace.app.web.security;
+package com.jitrace.app.web.security.operation;
 
 import java.util.Optional;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ public final class RestOperations {
 
     private final List<Route> routes;
 
-    RestOperations(Stream<Class<?>> resources) {
+    public RestOperations(Stream<Class<?>> resources) {
         routes = resources
                 .flatMap(RestOperation::of)
                 .map(operation -> new Route(operation.verb(), segments(operation.template()), operation))
@@ -35,16 +35,15 @@ public final class RestOperations {
     }
 
     /** As in JAX-RS, a literal wins over a parameter, and then the content type decides. */
-    Optional<RestOperation> find(RequestFacts asked) {
-        if (!asked.path().startsWith(RestOperation.ROOT)) {
+    public Optional<RestOperation> find(String verb, String path, String contentType) {
+        if (!path.startsWith(RestOperation.ROOT)) {
             return Optional.empty();
         }
-        String verb = asked.reads() ? "GET" : asked.method();
-        List<String> segments = segments(asked.path());
+        List<String> segments = segments(path);
         return routes.stream()
                 .filter(route -> route.matches(verb, segments))
                 .max(Comparator.comparingInt(Route::literalCharacters)
-                        .thenComparing(route -> route.operation().consumes(asked.contentType())))
+                        .thenComparing(route -> route.operation().consumes(contentType)))
                 .map(Route::operation);
     }
 

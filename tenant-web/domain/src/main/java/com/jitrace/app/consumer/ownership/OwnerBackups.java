@@ -8,15 +8,15 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Keeps owners' encrypted lists. A shelf's name is its password, so only the name's hash is stored. */
+/** Stores owners' encrypted lists. A backup's name is also its access secret, so only the name's hash is stored. */
 @ApplicationScoped
-public class KeepingShelves {
+public class OwnerBackups {
     public static final int CONTENT_CHARACTERS_MAX = 64 << 10;
 
     private final Databases databases;
 
     @Inject
-    KeepingShelves(Databases databases) {
+    OwnerBackups(Databases databases) {
         this.databases = databases;
     }
 

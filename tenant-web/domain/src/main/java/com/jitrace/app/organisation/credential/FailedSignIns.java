@@ -8,11 +8,11 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * Slows guessing down. Tries are counted by name and part of the net, so a guesser delays only the own net, and an unknown name is treated like a
+ * Slows guessing down. Failures are counted by name and subnet, so they slow down only their own subnet, and an unknown name is treated like a
  * known one.
  */
 @ApplicationScoped
-public class WrongTries {
+public class FailedSignIns {
     private static final int FREE_TRIES = 5;
 
     /** After so many wrong tries from all nets together, each net has one try and then the longest delay. */
@@ -25,7 +25,7 @@ public class WrongTries {
     private final Clock clock;
 
     @Inject
-    WrongTries(Databases databases, Clock clock) {
+    FailedSignIns(Databases databases, Clock clock) {
         this.databases = databases;
         this.clock = clock;
     }
