@@ -42,7 +42,6 @@ class ManualTest {
     private static final Set<String> INTERNAL =
             Set.of("JITRACE_ROOT", "JITRACE_CHAIN_SEEN", "JITRACE_DB_POOL_URL", "JITRACE_DEMO_DEFAULT");
 
-
     @Test
     void everyLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
         List<String> dead = new ArrayList<>();

@@ -51,10 +51,13 @@ final class RecordedCalls {
     void getTheirAnswersAgain(String release) throws IOException {
         try (InputStream file = RecordedCalls.class.getResourceAsStream("/rest-answers-" + release + ".jsonl")) {
             if (file != null) {
-                List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+                List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList();
                 lines.forEach(this::repeat);
                 assertThat(differences).isEmpty();
-                System.out.println("released-data: " + release + ": " + lines.size() + " recorded calls get their answers");
+                System.out.println(
+                        "released-data: " + release + ": " + lines.size() + " recorded calls get their answers");
             }
         }
     }
@@ -79,7 +82,8 @@ final class RecordedCalls {
         String[] verbAndPath = text(step, "call").split(" ", 2);
         boolean file = step.has("type");
         String body = file ? text(step, "body") : Objects.toString(step.get("body"), "");
-        return caller.call(verbAndPath[0], "/api/v1" + verbAndPath[1], file ? text(step, "type") : "application/json", body);
+        return caller.call(
+                verbAndPath[0], "/api/v1" + verbAndPath[1], file ? text(step, "type") : "application/json", body);
     }
 
     /** A step that builds on another organisation's is refused until that has reached the caller's database. */
@@ -97,7 +101,8 @@ final class RecordedCalls {
     }
 
     private String filled(String line) {
-        return VARIABLE.matcher(line).replaceAll(name -> Matcher.quoteReplacement(kept.getOrDefault(name.group(1), name.group())));
+        return VARIABLE.matcher(line)
+                .replaceAll(name -> Matcher.quoteReplacement(kept.getOrDefault(name.group(1), name.group())));
     }
 
     private void compare(JsonObject step, HttpResponse<String> answer) {
@@ -107,13 +112,15 @@ final class RecordedCalls {
         }
         if (step.has("answer")) {
             JsonElement now = JsonParser.parseString(answer.body());
-            ReleasedAnswers.differ(text(step, "call") + " ", withTodaysValues(step.get("answer"), now), now, differences);
+            ReleasedAnswers.differ(
+                    text(step, "call") + " ", withTodaysValues(step.get("answer"), now), now, differences);
         }
     }
 
     private static JsonElement withTodaysValues(JsonElement recorded, JsonElement now) {
         if (recorded instanceof JsonObject then && now instanceof JsonObject today) {
-            then.asMap().replaceAll((name, value) -> today.has(name) ? withTodaysValues(value, today.get(name)) : value);
+            then.asMap()
+                    .replaceAll((name, value) -> today.has(name) ? withTodaysValues(value, today.get(name)) : value);
         } else if (recorded instanceof JsonArray then && now instanceof JsonArray today) {
             for (int i = 0; i < Math.min(then.size(), today.size()); i++) {
                 then.set(i, withTodaysValues(then.get(i), today.get(i)));
@@ -126,7 +133,10 @@ final class RecordedCalls {
         if (answer.statusCode() == 202 && Phone.json(answer.body()).get("submissions") instanceof JsonArray ids) {
             for (JsonElement id : ids) {
                 String path = "/api/v1/submissions/" + id;
-                assertThat(Deadline.await(CERTIFIED_WITHIN, () -> !text(caller.json(path).getAsJsonObject(), "state").equals("WAITING")))
+                assertThat(Deadline.await(
+                                CERTIFIED_WITHIN,
+                                () -> !text(caller.json(path).getAsJsonObject(), "state")
+                                        .equals("WAITING")))
                         .as(path)
                         .isTrue();
             }

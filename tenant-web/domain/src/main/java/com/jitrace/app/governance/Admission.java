@@ -145,7 +145,8 @@ public class Admission {
         SignedIn operator = unitOfWork.user();
         String nameCommit = unitOfWork.inDatabaseOf(
                 operator.organisation(),
-                session -> commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", organisation.name())));
+                session ->
+                        commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", organisation.name())));
         unitOfWork.inControlDatabase(session -> {
             Applications.request(session, brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerRequest.State.PROPOSED));

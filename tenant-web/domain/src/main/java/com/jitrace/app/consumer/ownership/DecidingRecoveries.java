@@ -101,9 +101,7 @@ public class DecidingRecoveries {
             if (RecoveryCase.where(session, undecided).isEmpty()) {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
             }
-            long outboxId = announce
-                    ? relay.announce(session, item, who, notice)
-                    : 0;
+            long outboxId = announce ? relay.announce(session, item, who, notice) : 0;
             Sql.of(
                             "UPDATE owner_recovery SET decision = ?, outbox_id = ?, words = '' WHERE ?",
                             decision.name(),

@@ -21,8 +21,9 @@ public class ErasingOwnerWords {
         return item.askedBy("erase", request, OwnerRequest.VALID_MAX)
                 .then(owner -> relay.alone(item, session -> {
                     Owner.purchases(item.verdict().events())
-                            .forEach(event ->
-                                    commitments.opening(session, event.opening()).ifPresent(session::remove));
+                            .forEach(event -> commitments
+                                    .opening(session, event.opening())
+                                    .ifPresent(session::remove));
                     ShowingOwnership.endAll(session, item);
                     return OwnerAnswer.of(owner);
                 }));

@@ -86,8 +86,7 @@ class ItemHistoryReader {
                 });
     }
 
-    Optional<Verdict.Recall> recall(
-            Session session, IssuedItem item, Optional<Product> product, ItemState state) {
+    Optional<Verdict.Recall> recall(Session session, IssuedItem item, Optional<Product> product, ItemState state) {
         List<RecallFlag> flags = model.recalls(session, item.productId(), item.ref(), item.index(), state);
         if (flags.isEmpty()) {
             return Optional.empty();

@@ -50,7 +50,8 @@ class VerdictReader {
                 organisations.findParty(issuer, issuer).map(Party::id).orElse("");
         Optional<Known> known = databases.of(
                 issuer,
-                session -> codeLookup.locate(session, issuer, code)
+                session -> codeLookup
+                        .locate(session, issuer, code)
                         .filter(item -> asked.gtin().isEmpty()
                                 || asked.gtin().get().equals(item.gtin().value()))
                         .map(item -> known(session, item, brandParty, asked)));

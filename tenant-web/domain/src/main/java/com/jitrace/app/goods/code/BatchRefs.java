@@ -16,8 +16,7 @@ public class BatchRefs {
     private final RandomGenerator random;
 
     @Inject
-    BatchRefs(
-            BatchOwners batchOwners, CurrentUser user, ChainAvailability chainAvailability, RandomGenerator random) {
+    BatchRefs(BatchOwners batchOwners, CurrentUser user, ChainAvailability chainAvailability, RandomGenerator random) {
         this.batchOwners = batchOwners;
         this.user = user;
         this.chainAvailability = chainAvailability;

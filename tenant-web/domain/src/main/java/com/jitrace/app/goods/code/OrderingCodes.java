@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -48,8 +48,7 @@ public class OrderingCodes {
     private final BatchRefs batchRefs;
 
     @Inject
-    OrderingCodes(
-            Databases databases, QuotaReservation reserving, Quota quota, CurrentUser user, BatchRefs batchRefs) {
+    OrderingCodes(Databases databases, QuotaReservation reserving, Quota quota, CurrentUser user, BatchRefs batchRefs) {
         this.databases = databases;
         this.reserving = reserving;
         this.quota = quota;
@@ -86,7 +85,9 @@ public class OrderingCodes {
     public List<CodeBatch> ofProduct(String product, int offset) {
         return databases.of(
                 user.required().organisation(),
-                session -> session.createQuery("from CodeBatch b where :product in ('', b.productId) order by b.orderedAt desc, b.ref", CodeBatch.class)
+                session -> session.createQuery(
+                                "from CodeBatch b where :product in ('', b.productId) order by b.orderedAt desc, b.ref",
+                                CodeBatch.class)
                         .setParameter("product", Sql.ascii(product))
                         .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)

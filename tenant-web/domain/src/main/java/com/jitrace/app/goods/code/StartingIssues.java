@@ -30,8 +30,7 @@ class StartingIssues {
         Job job = jobs.startFor(
                 session,
                 who,
-                new JobRequest(
-                        IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
+                new JobRequest(IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
         byte[] wrapped = keyring.wrapBatchKey(session, who.organisation(), ref, keyring.newBatchKey());
         session.persist(batch.ordered(job.id(), wrapped, who.accountId(), clock.millis()));
         return new OrderingCodes.Ordered(ref, job.id());

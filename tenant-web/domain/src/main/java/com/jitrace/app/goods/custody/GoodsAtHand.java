@@ -88,7 +88,8 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> stock(int offset) {
         List<String> own = parties();
-        return unitOfWork.inOwnDatabase(session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
+        return unitOfWork.inOwnDatabase(
+                session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .sorted(Comparator.comparing(Lot::place)
                                 .thenComparing(Lot::ref)
@@ -100,7 +101,8 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> incoming(int offset) {
         List<String> own = parties();
-        return unitOfWork.inOwnDatabase(session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
+        return unitOfWork.inOwnDatabase(
+                session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .toList());
     }
@@ -109,7 +111,8 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<UnderWay> underWay(int offset) {
         List<String> own = parties();
-        return unitOfWork.inOwnDatabase(session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
+        return unitOfWork.inOwnDatabase(
+                session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
                         .map(row -> underWay(session, row))
                         .toList());
     }
@@ -125,7 +128,10 @@ public class GoodsAtHand {
                         GoodsGroup.of(row.ref(), row.run().state()).condition())
                 .number(session));
         return new UnderWay(
-                lot(session, row), row.run().state().addressee(), since, since > 0 && unitOfWork.now() > time.due(since));
+                lot(session, row),
+                row.run().state().addressee(),
+                since,
+                since > 0 && unitOfWork.now() > time.due(since));
     }
 
     /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */
@@ -133,21 +139,19 @@ public class GoodsAtHand {
     public Optional<UnitView> unit(String named) {
         HashSet<String> own = new HashSet<>(parties());
         return unitOfWork.inOwnDatabase(session -> labels.unit(session, named)
-                        .flatMap(id -> new Units(session).find(id))
-                        .filter(unit -> UnitLabels.concerns(session, unit, own))
-                        .map(unit -> new UnitView(
-                                unit,
-                                labels.sscc(session, unit.id()).orElse(""),
-                                new Units(session)
-                                        .contents(unit.id()).stream()
-                                                .map(row -> lot(session, row))
-                                                .toList(),
-                                new Units(session)
-                                        .inside(unit.id()).stream()
-                                                .map(PackedUnit::id)
-                                                .toList(),
-                                new Units(session).journey(unit.id()),
-                                new Units(session).regions(unit.id()))));
+                .flatMap(id -> new Units(session).find(id))
+                .filter(unit -> UnitLabels.concerns(session, unit, own))
+                .map(unit -> new UnitView(
+                        unit,
+                        labels.sscc(session, unit.id()).orElse(""),
+                        new Units(session)
+                                .contents(unit.id()).stream()
+                                        .map(row -> lot(session, row))
+                                        .toList(),
+                        new Units(session)
+                                .inside(unit.id()).stream().map(PackedUnit::id).toList(),
+                        new Units(session).journey(unit.id()),
+                        new Units(session).regions(unit.id()))));
     }
 
     private Lot lot(Session session, ItemRun row) {

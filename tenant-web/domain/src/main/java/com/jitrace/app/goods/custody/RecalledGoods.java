@@ -195,7 +195,8 @@ public class RecalledGoods {
     }
 
     private Words words(Session session, RecallFlag flag) {
-        return documents.document(session, flag.doc())
+        return documents
+                .document(session, flag.doc())
                 .map(notice -> new Words(unended(notice.text("reason")), notice.text("remedy")))
                 .orElseGet(() -> new Words(flag.reason(), ""));
     }

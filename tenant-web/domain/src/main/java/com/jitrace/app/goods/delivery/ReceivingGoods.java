@@ -249,18 +249,15 @@ public class ReceivingGoods {
         for (DeliveryComparison.Difference difference : comparison.differences()) {
             boolean onChain = observed && difference.kind() == DeliveryComparison.Kind.SURPLUS;
             session.persist(new Discrepancy(
-                    unitOfWork.newId(),
-                    difference,
-                    onChain ? "observed" : "noted",
-                    who.accountId(),
-                    unitOfWork.now()));
+                    unitOfWork.newId(), difference, onChain ? "observed" : "noted", who.accountId(), unitOfWork.now()));
         }
     }
 
     /** The most recent differences in this organisation's deliveries. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Discrepancy> discrepancies() {
-        return unitOfWork.inOwnDatabase(session -> session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
+        return unitOfWork.inOwnDatabase(
+                session -> session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
                         .setMaxResults(200)
                         .list());
     }

@@ -123,8 +123,7 @@ class ReportingDeliveries {
      */
     void keep(Session session, Subjects subjects, long receipt, long now) {
         for (DeliveryReport.Subject subject : subjects.all()) {
-            DeliveryReport report =
-                    new DeliveryReport(ids.next(), subject, receipt, now);
+            DeliveryReport report = new DeliveryReport(ids.next(), subject, receipt, now);
             session.persist(report);
             events.publish(session, report.change());
         }

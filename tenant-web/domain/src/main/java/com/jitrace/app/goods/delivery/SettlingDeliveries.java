@@ -74,7 +74,9 @@ public class SettlingDeliveries {
     private List<ReportedPieces> lines(SignedIn who, boolean withEnded) {
         OrganisationId self = who.organisation();
         unitOfWork.inDatabaseOf(self, session -> {
-            following.endWhatEnded(session, unitOfWork.now()).forEach(report -> events.publish(session, report.change()));
+            following
+                    .endWhatEnded(session, unitOfWork.now())
+                    .forEach(report -> events.publish(session, report.change()));
             return true;
         });
         return unitOfWork.inDatabaseOf(self, session -> {
@@ -94,7 +96,8 @@ public class SettlingDeliveries {
     public Settlement settle(String id, DeliveryDecision decision, Optional<PlaceInput> where) {
         SignedIn who = unitOfWork.user();
         OrganisationId self = who.organisation();
-        Optional<DeliveryReport> found = unitOfWork.inDatabaseOf(self, session -> new DeliveryReports(session).find(id));
+        Optional<DeliveryReport> found =
+                unitOfWork.inDatabaseOf(self, session -> new DeliveryReports(session).find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
@@ -103,7 +106,8 @@ public class SettlingDeliveries {
             return new NotSettled("delivery.not-now");
         }
         List<SettlementMoves.Move> planned = moves.plan(self, found.get(), pieces, decision);
-        return unitOfWork.inDatabaseOf(self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
+        return unitOfWork.inDatabaseOf(
+                self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
     }
 
     private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}

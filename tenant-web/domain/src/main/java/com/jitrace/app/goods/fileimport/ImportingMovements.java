@@ -104,8 +104,8 @@ public class ImportingMovements {
         } catch (UnreadableTable e) {
             return new NotTaken("movements.no-file", e.why());
         }
-        MovementImport fresh = new MovementImport(
-                unitOfWork.newId(), act, Hash.over(bytes).hex(), who.accountId(), unitOfWork.now());
+        MovementImport fresh =
+                new MovementImport(unitOfWork.newId(), act, Hash.over(bytes).hex(), who.accountId(), unitOfWork.now());
         fresh.keep(file);
         unitOfWork.inDatabaseOf(who.organisation(), session -> {
             session.persist(fresh);
@@ -235,7 +235,8 @@ public class ImportingMovements {
     }
 
     private Outcome change(String id, java.util.function.UnaryOperator<ImportFile> change) {
-        Optional<MovementImport> changed = unitOfWork.inOwnDatabase(session -> find(session, id).map(row -> {
+        Optional<MovementImport> changed =
+                unitOfWork.inOwnDatabase(session -> find(session, id).map(row -> {
                     if (!row.isCommitted()) {
                         row.keep(change.apply(row.file()));
                     }

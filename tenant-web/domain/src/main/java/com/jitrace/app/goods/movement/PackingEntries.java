@@ -56,8 +56,7 @@ class PackingEntries {
             return new Recorded.NotRecorded(
                     List.of(new Refusal(labels.sscc(session, unit).orElse(unit), "capture.in-itself")));
         }
-        Optional<String> commitment =
-                label.map(sscc -> labels.labelNewUnit(session, unit, sscc));
+        Optional<String> commitment = label.map(sscc -> labels.labelNewUnit(session, unit, sscc));
         Recorded recorded = recording.write(
                 session,
                 who,

@@ -85,10 +85,7 @@ class CaseEntries {
     }
 
     private Filling filling(Iterator<Sscc> free, Packing.Contents contents) {
-        return new Filling(
-                ids.next(),
-                free.hasNext() ? Optional.of(free.next()) : Optional.empty(),
-                contents);
+        return new Filling(ids.next(), free.hasNext() ? Optional.of(free.next()) : Optional.empty(), contents);
     }
 
     /** Returns the key of a text when the packing is refused. */

@@ -41,8 +41,11 @@ class DetailsFactory {
         if (where.city().isEmpty()) {
             return coarse;
         }
-        String day = LocalDate.ofInstant(Instant.ofEpochMilli(at), ZoneOffset.UTC)
-                .toString();
-        return new Place(coarse.country(), coarse.region(), Optional.of(commitments.createCommitment(session, where.content(day))));
+        String day =
+                LocalDate.ofInstant(Instant.ofEpochMilli(at), ZoneOffset.UTC).toString();
+        return new Place(
+                coarse.country(),
+                coarse.region(),
+                Optional.of(commitments.createCommitment(session, where.content(day))));
     }
 }

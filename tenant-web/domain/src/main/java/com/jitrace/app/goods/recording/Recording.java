@@ -51,8 +51,7 @@ public class Recording {
     private final DetailsFactory detailsFactory;
 
     @Inject
-    Recording(
-            Outbox outbox, ExpectedGoodsReader reader, GatedParts gated, Clock clock, DetailsFactory detailsFactory) {
+    Recording(Outbox outbox, ExpectedGoodsReader reader, GatedParts gated, Clock clock, DetailsFactory detailsFactory) {
         this.outbox = outbox;
         this.reader = reader;
         this.gated = gated;

@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.account;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -34,6 +34,7 @@ public class Accounts {
 
     /** Too many wrong attempts; the next one is possible after this many seconds. */
     public record WaitFirst(long seconds) implements SignIn {}
+
     private static final Duration STANDING_KNOWN_FOR = Duration.ofSeconds(2);
     private static final long STANDINGS_MAX = 10_000;
 

@@ -133,11 +133,7 @@ public class Invitations {
                 .list()
                 .stream()
                 .map(i -> new Team.Expected(
-                        i.guest().login(),
-                        i.guest().name(),
-                        i.guest().roles(),
-                        i.expiresAt(),
-                        maker(session, i)))
+                        i.guest().login(), i.guest().name(), i.guest().roles(), i.expiresAt(), maker(session, i)))
                 .toList());
     }
 

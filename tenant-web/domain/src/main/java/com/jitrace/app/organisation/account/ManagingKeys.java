@@ -61,7 +61,8 @@ public class ManagingKeys {
     public Optional<String> create(KeyRequest wish) {
         Caller.requireRecentFactor();
         SignedIn who = user.required();
-        if (databases.control(session -> session.find(Account.class, who.accountId()).federated())) {
+        if (databases.control(
+                session -> session.find(Account.class, who.accountId()).federated())) {
             throw new NotAllowed("a key would outlast the removal of this person at the identity provider");
         }
         if (own().stream().filter(Key::works).count() >= KEYS_MAX) {

@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
+import com.jitrace.app.organisation.credential.FailedSignIns;
 import com.jitrace.app.organisation.credential.PasswordRule;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.credential.FailedSignIns;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.session.Caller;
@@ -142,7 +142,8 @@ public class PasswordLinks {
                 }));
         who.ifPresent(person -> {
             accounts.changed(person.accountId());
-            failedSignIns.forgive(Accounts.triesName(login.get()), Caller.current().net());
+            failedSignIns.forgive(
+                    Accounts.triesName(login.get()), Caller.current().net());
             log.record(person, SecurityEvent.Kind.PASSWORD_BY_LINK, "");
         });
         return who.isPresent() ? new Chosen(login.get()) : new NotChosen("password.link-gone");

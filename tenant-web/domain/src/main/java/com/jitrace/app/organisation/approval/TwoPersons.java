@@ -176,7 +176,9 @@ public class TwoPersons {
         SignedIn who = unitOfWork.user();
         return ID.matcher(id).matches()
                 ? unitOfWork
-                        .inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(ApprovalRequest.class, id)))
+                        .inDatabaseOf(
+                                who.organisation(),
+                                session -> Optional.ofNullable(session.find(ApprovalRequest.class, id)))
                         .filter(request -> request.isAskedBy(who) || isForRole(request, who))
                 : Optional.empty();
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -107,10 +107,7 @@ public class ManagingFactors {
     public Change renewRecoveryCodes() {
         return change((session, all) -> all.isEmpty()
                 ? new NotChanged("factors.own-first")
-                : changed(
-                        SecurityEvent.Kind.RECOVERY_CODES,
-                        "",
-                        codes.renewRecoveryCodes(session)));
+                : changed(SecurityEvent.Kind.RECOVERY_CODES, "", codes.renewRecoveryCodes(session)));
     }
 
     /** Whether the person must sign in again before a first factor is taken. */

@@ -26,12 +26,15 @@ public class JobHistory {
 
     /** The next {@link Jobs#ROWS_MAX} jobs that are older than this one, newest first; empty if the organisation has no such job. */
     public Optional<List<Job>> page(String beforeId) {
-        return jobs.find(beforeId).map(last -> databases.of(user.required().organisation(), session -> session.createQuery(
-                        "from Job j where j.createdAt < :at or (j.createdAt = :at and j.id > :id) order by j.createdAt desc, j.id",
-                        Job.class)
-                .setParameter("at", last.createdAt())
-                .setParameter("id", last.id())
-                .setMaxResults(Jobs.ROWS_MAX)
-                .list()));
+        return jobs.find(beforeId)
+                .map(last -> databases.of(
+                        user.required().organisation(),
+                        session -> session.createQuery(
+                                        "from Job j where j.createdAt < :at or (j.createdAt = :at and j.id > :id) order by j.createdAt desc, j.id",
+                                        Job.class)
+                                .setParameter("at", last.createdAt())
+                                .setParameter("id", last.id())
+                                .setMaxResults(Jobs.ROWS_MAX)
+                                .list()));
     }
 }

@@ -29,8 +29,8 @@ class JobOwners {
     boolean runAsOwner(OrganisationId organisation, Job job, Consumer<SignedIn> work) {
         boolean opened = requests.activate();
         try {
-            Optional<SignedIn> owner =
-                    accounts.byId(job.createdBy()).filter(who -> who.organisation().equals(organisation));
+            Optional<SignedIn> owner = accounts.byId(job.createdBy())
+                    .filter(who -> who.organisation().equals(organisation));
             owner.ifPresent(who -> {
                 user.actAs(who, WorkOrigin.ACCEPTED_JOB);
                 work.accept(who);

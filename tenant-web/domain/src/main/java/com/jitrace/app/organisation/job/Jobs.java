@@ -80,7 +80,8 @@ public class Jobs {
         Role.AUDITOR
     })
     public List<Job> newest() {
-        return unitOfWork.inOwnDatabase(session -> session.createQuery("from Job j order by j.createdAt desc, j.id", Job.class)
+        return unitOfWork.inOwnDatabase(
+                session -> session.createQuery("from Job j order by j.createdAt desc, j.id", Job.class)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }
@@ -168,6 +169,7 @@ public class Jobs {
         String name = job.resultFile();
         return job.result()
                 .filter(result -> name != null && result.until() > unitOfWork.now())
-                .map(result -> new Readable(result, folder.file(unitOfWork.user().organisation(), String.valueOf(name))));
+                .map(result ->
+                        new Readable(result, folder.file(unitOfWork.user().organisation(), String.valueOf(name))));
     }
 }

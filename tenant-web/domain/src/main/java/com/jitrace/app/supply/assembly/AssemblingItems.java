@@ -244,7 +244,8 @@ public class AssemblingItems {
         if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
             return refused(new Refusal(label, "capture.lot-form"));
         }
-        boolean own = unitOfWork.inOwnDatabase(session -> catalogue.find(session, product).isPresent());
+        boolean own = unitOfWork.inOwnDatabase(
+                session -> catalogue.find(session, product).isPresent());
         if (!own) {
             return refused(new Refusal(product, "assembly.bill-product"));
         }

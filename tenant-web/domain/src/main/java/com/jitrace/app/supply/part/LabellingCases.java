@@ -33,11 +33,7 @@ public class LabellingCases {
 
     @Inject
     LabellingCases(
-            UnitOfWork unitOfWork,
-            Organisations organisations,
-            UnitLabels labels,
-            Supplying supplying,
-            BaseUrl base) {
+            UnitOfWork unitOfWork, Organisations organisations, UnitLabels labels, Supplying supplying, BaseUrl base) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.labels = labels;

@@ -64,6 +64,7 @@ public class TakingPartsBack {
     }
 
     private static Sql returned(Customers.Customer customer) {
-        return Sql.of("? WHERE p.state = 'RETURNED' AND r.addressee = ?", ListingWaitingParts.WITH_RUNS, customer.party());
+        return Sql.of(
+                "? WHERE p.state = 'RETURNED' AND r.addressee = ?", ListingWaitingParts.WITH_RUNS, customer.party());
     }
 }

@@ -87,8 +87,8 @@ public class GivingNotices {
             return new NotGiven("quality.unknown", "");
         }
         String id = unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            QualityNotice notice =
-                    new QualityNotice(unitOfWork.newId(), about, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
+            QualityNotice notice = new QualityNotice(
+                    unitOfWork.newId(), about, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
             return customers.isEmpty()
                     ? keepOwn(session, notice, found.goods())
                     : keepGiven(session, notice.given(), shares, customers);

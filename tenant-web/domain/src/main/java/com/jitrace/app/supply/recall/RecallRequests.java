@@ -42,8 +42,8 @@ class RecallRequests {
         return persons.all().stream()
                 .filter(request ->
                         request.isWaiting() && List.of("recall", "recall.lift").contains(request.kind()))
-                .map(request ->
-                        new Recalling.Requested(request.kind(), request.subject(), request.askedByName(), request.askedAt()))
+                .map(request -> new Recalling.Requested(
+                        request.kind(), request.subject(), request.askedByName(), request.askedAt()))
                 .toList();
     }
 }

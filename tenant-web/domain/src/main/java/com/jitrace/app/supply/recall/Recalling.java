@@ -106,7 +106,8 @@ public class Recalling {
             }
             CanonicalJson words = requests.words(session, notice);
             List<String> approvals = IntStream.range(0, scopes.size())
-                    .mapToObj(i -> requests.ask(session, "recall", scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
+                    .mapToObj(i -> requests.ask(
+                            session, "recall", scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
                     .toList();
             occasion.asked(session, approvals);
             return new AskedTogether(approvals);
@@ -154,14 +155,14 @@ public class Recalling {
     /** The brand's recalls, newest first. */
     public List<Published> published() {
         return unitOfWork.inOwnDatabase(session -> session
-                        .createQuery("from RecallFlag r order by r.id.leafIndex desc, r.id.part", RecallFlag.class)
-                        .list()
-                        .stream()
-                        .collect(Collectors.groupingBy(RecallFlag::leafIndex, LinkedHashMap::new, Collectors.toList()))
-                        .values()
-                        .stream()
-                        .map(flags -> published(session, flags))
-                        .toList());
+                .createQuery("from RecallFlag r order by r.id.leafIndex desc, r.id.part", RecallFlag.class)
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(RecallFlag::leafIndex, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(flags -> published(session, flags))
+                .toList());
     }
 
     private Published published(Session session, List<RecallFlag> flags) {

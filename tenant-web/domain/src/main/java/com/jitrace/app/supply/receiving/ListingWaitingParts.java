@@ -109,7 +109,8 @@ public class ListingWaitingParts {
     private final CurrentUser user;
 
     @Inject
-    ListingWaitingParts(Databases databases, FactFinding finding, CodeLookup codes, UnitLabels labels, CurrentUser user) {
+    ListingWaitingParts(
+            Databases databases, FactFinding finding, CodeLookup codes, UnitLabels labels, CurrentUser user) {
         this.databases = databases;
         this.finding = finding;
         this.codes = codes;

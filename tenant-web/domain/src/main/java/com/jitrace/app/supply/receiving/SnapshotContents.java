@@ -45,12 +45,18 @@ class SnapshotContents {
         this.finding = finding;
     }
 
-    CanonicalJson of(Session session, OwnParties self, ReceivingGate gate, TakingSnapshots.Form form, long now, String salt) {
+    CanonicalJson of(
+            Session session, OwnParties self, ReceivingGate gate, TakingSnapshots.Form form, long now, String salt) {
         session.setDefaultReadOnly(true);
         long height = finding.height(session);
         Expectation expected = new GateParts(session).expectation(gate.id());
-        Incoming incoming =
-                incoming(session, self, expected, form == TakingSnapshots.Form.COMPACT ? TakingSnapshots.COMPACT_ARRIVALS_MAX : TakingSnapshots.ARRIVALS_MAX);
+        Incoming incoming = incoming(
+                session,
+                self,
+                expected,
+                form == TakingSnapshots.Form.COMPACT
+                        ? TakingSnapshots.COMPACT_ARRIVALS_MAX
+                        : TakingSnapshots.ARRIVALS_MAX);
         List<KnownPart> parts =
                 new GateMemory(session).complete(finding.certified(session, self, incoming.runs()), height);
         GateSample sample = new GateSample(session, gate);
@@ -79,8 +85,8 @@ class SnapshotContents {
         if (form == TakingSnapshots.Form.COMPACT && incoming.all()) {
             arrivals.addAll(units(parts, sample, expected, salt));
         }
-        SnapshotBytes.Content content =
-                new SnapshotBytes.Content(gate.id(), now, now + TakingSnapshots.VALID_MILLIS, salt, arrivals, incoming.all());
+        SnapshotBytes.Content content = new SnapshotBytes.Content(
+                gate.id(), now, now + TakingSnapshots.VALID_MILLIS, salt, arrivals, incoming.all());
         return form == TakingSnapshots.Form.COMPACT ? SnapshotBytes.compact(content) : SnapshotBytes.json(content);
     }
 

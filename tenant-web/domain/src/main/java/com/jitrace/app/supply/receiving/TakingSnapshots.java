@@ -65,7 +65,10 @@ public class TakingSnapshots {
                 self.organisation(),
                 session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
                         .filter(found -> !found.isClosed())
-                        .map(found -> signed(session, self, contents.of(session, self, found, form, unitOfWork.now(), unitOfWork.newId()))));
+                        .map(found -> signed(
+                                session,
+                                self,
+                                contents.of(session, self, found, form, unitOfWork.now(), unitOfWork.newId()))));
     }
 
     /** The key that signs this organisation's snapshots, 64 hex digits; "" when it is no brand. */

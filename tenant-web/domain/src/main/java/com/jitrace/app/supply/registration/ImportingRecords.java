@@ -266,8 +266,8 @@ public class ImportingRecords {
         CheckingFile.Result result = check(who.organisation(), row);
         List<PartRecord> records =
                 result.good().stream().map(CheckingFile.Good::record).toList();
-        java.util.Set<WritingRecords.Span> known =
-                java.util.Set.copyOf(unitOfWork.inDatabaseOf(who.organisation(), session -> writing.registered(session, records)));
+        java.util.Set<WritingRecords.Span> known = java.util.Set.copyOf(
+                unitOfWork.inDatabaseOf(who.organisation(), session -> writing.registered(session, records)));
         List<CheckingFile.Good> good = new ArrayList<>();
         List<RecordFault> faults = new ArrayList<>(result.faults());
         for (CheckingFile.Good one : result.good()) {
@@ -309,7 +309,8 @@ public class ImportingRecords {
 
     private Optional<PartImport> find(SignedIn who, String id) {
         return id.matches("[0-9a-f]{32}")
-                ? unitOfWork.inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(PartImport.class, id)))
+                ? unitOfWork.inDatabaseOf(
+                        who.organisation(), session -> Optional.ofNullable(session.find(PartImport.class, id)))
                 : Optional.empty();
     }
 }

@@ -42,7 +42,8 @@ public class NamingProducts {
                         .uniqueResultOptional()
                         .isPresent());
         return told
-                ? codeLookup.locateFirst(ref)
+                ? codeLookup
+                        .locateFirst(ref)
                         .flatMap(item -> catalogue.find(item.brand(), item.productId()))
                         .map(Product::name)
                 : Optional.empty();

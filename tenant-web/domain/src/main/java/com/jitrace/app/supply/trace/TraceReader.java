@@ -41,7 +41,9 @@ class TraceReader {
 
     /** The journey of the first of these items. */
     List<ItemEvent> journey(OrganisationId self, Origin.Stretch items) {
-        return databases.of(self, session -> model.journey(session, items.ref(), items.span().first()));
+        return databases.of(
+                self,
+                session -> model.journey(session, items.ref(), items.span().first()));
     }
 
     /** The items whose codes this brand issued. */
@@ -96,7 +98,8 @@ class TraceReader {
     private Map<String, String> names(List<String> refs) {
         Map<String, String> names = new HashMap<>();
         for (String ref : refs) {
-            codeLookup.locateFirst(ref)
+            codeLookup
+                    .locateFirst(ref)
                     .flatMap(item -> catalogue.find(item.brand(), item.productId()))
                     .map(Product::name)
                     .ifPresent(name -> names.put(ref, name));

@@ -25,11 +25,7 @@ public class TracingParts {
 
     @Inject
     TracingParts(
-            TraceStartResolver origins,
-            AssemblyLinks kinship,
-            WhereUsed spread,
-            TraceReader reader,
-            CurrentUser user) {
+            TraceStartResolver origins, AssemblyLinks kinship, WhereUsed spread, TraceReader reader, CurrentUser user) {
         this.origins = origins;
         this.kinship = kinship;
         this.spread = spread;

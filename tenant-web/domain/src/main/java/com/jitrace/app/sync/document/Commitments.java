@@ -49,8 +49,9 @@ public class Commitments {
         return commitment.isEmpty()
                 ? ""
                 : opening(session, commitment)
-                        .flatMap(opening -> CanonicalJson.parse(opening.content().getBytes(StandardCharsets.UTF_8))
-                                .optionalText(field))
+                        .flatMap(
+                                opening -> CanonicalJson.parse(opening.content().getBytes(StandardCharsets.UTF_8))
+                                        .optionalText(field))
                         .orElse("");
     }
 }

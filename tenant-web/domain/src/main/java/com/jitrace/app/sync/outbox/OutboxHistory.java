@@ -18,11 +18,14 @@ public class OutboxHistory {
 
     /** The rows with a smaller id that are in one of these states, newest first. */
     public List<OutboxRow> before(OrganisationId organisation, long id, List<OutboxRow.State> states, int rowsMax) {
-        return databases.of(organisation, session -> session.createQuery(
-                        "from OutboxRow r where r.id < :id and r.state in (:states) order by r.id desc", OutboxRow.class)
-                .setParameter("id", id)
-                .setParameterList("states", states)
-                .setMaxResults(rowsMax)
-                .list());
+        return databases.of(
+                organisation,
+                session -> session.createQuery(
+                                "from OutboxRow r where r.id < :id and r.state in (:states) order by r.id desc",
+                                OutboxRow.class)
+                        .setParameter("id", id)
+                        .setParameterList("states", states)
+                        .setMaxResults(rowsMax)
+                        .list());
     }
 }

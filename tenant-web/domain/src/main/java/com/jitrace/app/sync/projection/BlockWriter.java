@@ -245,7 +245,8 @@ final class BlockWriter {
                     block.height(),
                     block.time(),
                     leaf));
-            new ReadModelWriter(session).change(issue.batch(), 0, issue.count() - 1, state -> state.withStatus(ItemState.ISSUED));
+            new ReadModelWriter(session)
+                    .change(issue.batch(), 0, issue.count() - 1, state -> state.withStatus(ItemState.ISSUED));
             sums.changed(
                     issue.batch(),
                     new Run(0, issue.count() - 1, ItemState.UNTOLD),

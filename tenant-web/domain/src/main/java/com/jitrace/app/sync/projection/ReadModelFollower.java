@@ -60,8 +60,8 @@ class ReadModelFollower {
             boolean more = true;
             while (more) {
                 more = databases.of(organisation, session -> {
-                    List<CertifiedBlock> blocks =
-                            chain.blocks(new ReadModelWriter(session).cursorToMove().height() + 1, BLOCKS_PER_TRANSACTION);
+                    List<CertifiedBlock> blocks = chain.blocks(
+                            new ReadModelWriter(session).cursorToMove().height() + 1, BLOCKS_PER_TRANSACTION);
                     Visibility slice = slices.slice(session, parties);
                     blocks.forEach(block -> projection.apply(session, slice, block));
                     return blocks.size() == BLOCKS_PER_TRANSACTION;

@@ -31,8 +31,7 @@ public final class ReadModelWriter {
      *
      * @param spans ascending and disjoint
      */
-    public void eachGroup(
-            String ref, List<Run.Span> spans, BiConsumer<TouchedRuns, List<Run.Span>> work) {
+    public void eachGroup(String ref, List<Run.Span> spans, BiConsumer<TouchedRuns, List<Run.Span>> work) {
         new RunGroups(session, ref).each(spans, work);
     }
 }

@@ -135,8 +135,8 @@ class JobsOfTwoNodesTest {
 
     private JobLedger node(String digit) {
         return new JobLedger(
-                        DATABASES,
-                        clock,
+                DATABASES,
+                clock,
                 new WebNode(digit.repeat(32)),
                 APPLICATION.the(JobEndings.class),
                 APPLICATION.the(Ids.class));

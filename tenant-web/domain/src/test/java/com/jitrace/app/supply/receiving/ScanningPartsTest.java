@@ -137,11 +137,13 @@ class ScanningPartsTest {
         String label = works.pack(0, 1, 2).getFirst();
         works.ship(0, 1);
         works.scan(works.gate(Sampling.NOTHING), label);
-        String unit =
-                works.clerk(ListingWaitingParts.class, it -> it.page(1)).getFirst().goods();
+        String unit = works.clerk(ListingWaitingParts.class, it -> it.page(1))
+                .getFirst()
+                .goods();
         works.clerk(ClearingGates.class, it -> it.open(unit));
-        String part =
-                works.clerk(ListingWaitingParts.class, it -> it.page(1)).getFirst().letInBy();
+        String part = works.clerk(ListingWaitingParts.class, it -> it.page(1))
+                .getFirst()
+                .letInBy();
         OverridingDecisions.Asking accepted =
                 works.clerk(OverridingDecisions.class, it -> it.askForPart(works.ref + "/0", "it is in"));
         assertThat(accepted).isInstanceOf(OverridingDecisions.NotAsked.class);
@@ -188,7 +190,8 @@ class ScanningPartsTest {
 
     private static Map<String, PartState> errands(String gate) {
         return WORKS.clerk(ListingWaitingParts.class, it -> it.errands(gate)).orElseThrow().stream()
-                .collect(Collectors.toMap(ListingWaitingParts.WaitingPart::label, ListingWaitingParts.WaitingPart::state));
+                .collect(Collectors.toMap(
+                        ListingWaitingParts.WaitingPart::label, ListingWaitingParts.WaitingPart::state));
     }
 
     @Test
@@ -246,7 +249,9 @@ class ScanningPartsTest {
                 HoldingParts.class,
                 it -> it.lift(it.everOn("", WORKS.ref, 60).getFirst().id(), "unharmed"));
         List<ListingWaitingParts.WaitingPart> left = WORKS.clerk(ListingWaitingParts.class, it -> it.page(1));
-        assertThat(left).extracting(ListingWaitingParts.WaitingPart::label).doesNotContain(WORKS.code(60), WORKS.code(61));
+        assertThat(left)
+                .extracting(ListingWaitingParts.WaitingPart::label)
+                .doesNotContain(WORKS.code(60), WORKS.code(61));
     }
 
     @Test

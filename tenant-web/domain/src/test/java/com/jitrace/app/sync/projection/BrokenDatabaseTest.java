@@ -63,7 +63,9 @@ class BrokenDatabaseTest {
     }
 
     private long height(OrganisationId organisation) {
-        return databases.of(organisation, session -> new ReadModelWriter(session).cursorToMove().height());
+        return databases.of(
+                organisation,
+                session -> new ReadModelWriter(session).cursorToMove().height());
     }
 
     /** Keeps the lines that name an organisation. */

@@ -95,7 +95,8 @@ class ScatteredItemsTest {
                 spans.add(new Run.Span(i, i));
             }
             DATABASES.of(ORGANISATION, session -> {
-                new ReadModelWriter(session).eachGroup(REF, spans, (touched, some) -> touched.change(some, s -> s.withCustodian(who)));
+                new ReadModelWriter(session)
+                        .eachGroup(REF, spans, (touched, some) -> touched.change(some, s -> s.withCustodian(who)));
                 return true;
             });
         }

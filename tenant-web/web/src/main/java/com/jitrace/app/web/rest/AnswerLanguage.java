@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest;
 
-import jakarta.ws.rs.QueryParam;
 import com.jitrace.app.text.Language;
-import org.jspecify.annotations.Nullable;
+import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jspecify.annotations.Nullable;
 
 /** The language of an answer's sentences: that of {@code ?lang=}, else English. Accept-Language does not count, because programs send it unasked. */
 public class AnswerLanguage {

@@ -1,28 +1,32 @@
 package com.jitrace.app.web.rest;
 
-import java.util.Locale;
-import com.jitrace.app.text.Sentence;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Common answers of several resources. */
 public final class Answers {
     @Schema(description = "One reason why a request was refused")
     public record Fault(
-            @Schema(description = "The field, row or goods that it is about") String subject,
+            @Schema(description = "The field, row or goods that it is about")
+            String subject,
+
             @Schema(description = "Stable, for programs") String code,
             String detail,
-            @Schema(description = "Those of the request's codes that it is about, as they were sent") Optional<List<String>> codes) {
+
+            @Schema(description = "Those of the request's codes that it is about, as they were sent")
+            Optional<List<String>> codes) {
         public Fault(String subject, String code, String detail) {
             this(subject, code, detail, Optional.empty());
         }
@@ -57,11 +61,17 @@ public final class Answers {
     public static Response recorded(Recorded recorded, Language language, Map<Refusal, List<String>> sent) {
         return switch (recorded) {
             case Recorded.Waiting waiting ->
-                accepted(new Submitted(waiting.outboxIds(), Optional.of(waiting.items())), waiting.outboxIds().getFirst());
+                accepted(
+                        new Submitted(waiting.outboxIds(), Optional.of(waiting.items())),
+                        waiting.outboxIds().getFirst());
             case Recorded.NotRecorded not ->
-                refused("NOT_RECORDED", "Nothing was recorded", not.refusals().stream()
-                        .map(refusal -> fault(refusal, sent.getOrDefault(refusal, List.of()), Texts.in(language)))
-                        .toList());
+                refused(
+                        "NOT_RECORDED",
+                        "Nothing was recorded",
+                        not.refusals().stream()
+                                .map(refusal ->
+                                        fault(refusal, sent.getOrDefault(refusal, List.of()), Texts.in(language)))
+                                .toList());
         };
     }
 
@@ -89,7 +99,10 @@ public final class Answers {
     }
 
     public static Response notImported(String code, Sentence why) {
-        return refused("NOT_IMPORTED", "Nothing was imported", List.of(new Fault("", code, why.in(Texts.in(Language.ENGLISH)))));
+        return refused(
+                "NOT_IMPORTED",
+                "Nothing was imported",
+                List.of(new Fault("", code, why.in(Texts.in(Language.ENGLISH)))));
     }
 
     /** For a list that an answer leaves out when it is empty. */

@@ -1,25 +1,25 @@
 package com.jitrace.app.web.rest;
 
-import jakarta.json.JsonArray;
-import java.util.List;
-import jakarta.json.JsonObjectBuilder;
-import java.util.Set;
-import jakarta.json.JsonString;
-import java.util.HashSet;
-import jakarta.ws.rs.WebApplicationException;
-import jakarta.json.JsonObject;
-import java.util.Map;
-import jakarta.json.JsonNumber;
-import jakarta.json.JsonValue;
-import jakarta.json.JsonArrayBuilder;
 import com.jitrace.app.json.JsonFactory;
-import java.util.stream.Stream;
-import java.util.Optional;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.ws.rs.WebApplicationException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Compares a JSON object with the record that it shall be bound to, because JSON-B alone would turn 1.9 into 1 and could not name a wrong field.
@@ -102,8 +102,8 @@ final class BodyForm {
         if (raw == JsonValue.class) {
             return value;
         }
-        JsonObject object = demand(value instanceof JsonObject, value, field, "an object")
-                .asJsonObject();
+        JsonObject object =
+                demand(value instanceof JsonObject, value, field, "an object").asJsonObject();
         if (raw == Map.class) {
             JsonObjectBuilder entries = JsonFactory.object();
             String path = field.isEmpty() ? "" : field + ".";
@@ -149,7 +149,8 @@ final class BodyForm {
             boolean texts = value instanceof JsonArray array && array.stream().allMatch(JsonString.class::isInstance);
             return demand(texts, value, field, "a list of texts");
         }
-        JsonArray array = demand(value instanceof JsonArray, value, field, "a list").asJsonArray();
+        JsonArray array =
+                demand(value instanceof JsonArray, value, field, "a list").asJsonArray();
         JsonArrayBuilder elements = JsonFactory.array();
         for (int i = 0; i < array.size(); i++) {
             elements.add(checked(array.get(i), element, field + "[" + i + "]"));

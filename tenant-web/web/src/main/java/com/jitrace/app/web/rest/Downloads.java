@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest;
 
-import java.nio.file.Files;
 import com.jitrace.app.organisation.job.Jobs;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import java.nio.file.Files;
 
 /** Streams a file without loading it into memory. */
 public final class Downloads {

@@ -1,16 +1,17 @@
 package com.jitrace.app.web.rest;
 
-import jakarta.ws.rs.container.ContainerResponseContext;
-import jakarta.annotation.Priority;
-import jakarta.ws.rs.core.Response;
-import jakarta.json.JsonObjectBuilder;
-import java.util.List;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.ext.Provider;
-import jakarta.json.JsonValue;
 import com.jitrace.app.json.JsonFactory;
-import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.annotation.Priority;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
 import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
+import java.util.List;
+
 /** Writes the record, or list of records, that a resource returns as JSON, and names the request's unused fields in {@code "ignored"}. */
 @Provider
 @Priority(Priorities.USER) // before IdempotentCommit, which stores the text
@@ -28,7 +29,9 @@ public class JsonAnswers implements ContainerResponseFilter {
                 && !sent.ignored().isEmpty()) {
             JsonObjectBuilder more = JsonFactory.object();
             JsonFactory.read(json).forEach(more::add);
-            json = more.add("ignored", JsonFactory.array(sent.ignored())).build().toString();
+            json = more.add("ignored", JsonFactory.array(sent.ignored()))
+                    .build()
+                    .toString();
         }
         response.setEntity(json);
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest;
 
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.lang.reflect.RecordComponent;
-import jakarta.json.bind.JsonbBuilder;
-import jakarta.json.bind.Jsonb;
 import java.util.Optional;
-import jakarta.json.bind.JsonbConfig;
 
 /** JSON-B as the REST interface uses it: an empty {@link Optional} is left out, and fields are written in alphabetical order. */
 public final class JsonBinding {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.text.Language;
 import java.util.Optional;
-import com.jitrace.app.organisation.mail.Recipient;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The fields with which a request names the recipient of a mail. */

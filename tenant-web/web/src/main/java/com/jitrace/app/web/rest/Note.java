@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest;
 
-import java.util.List;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(name = "Problem", description = "An error in the form of RFC 9457")
@@ -9,6 +9,9 @@ public record ProblemAnswer(
         String type,
         String title,
         int status,
-        @Schema(description = "A sentence that says what to do; its words may change") String detail,
+
+        @Schema(description = "A sentence that says what to do; its words may change")
+        String detail,
+
         @Schema(description = "Stable, for programs") String code,
         @Schema(description = "With 422: every fault") Optional<List<Answers.Fault>> errors) {}

@@ -1,20 +1,20 @@
 package com.jitrace.app.web.rest;
 
+import jakarta.json.JsonObject;
+import jakarta.validation.Validation;
+import jakarta.validation.Validator;
 import jakarta.ws.rs.BadRequestException;
-import jakarta.ws.rs.ext.ReaderInterceptorContext;
+import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.ReaderInterceptor;
+import jakarta.ws.rs.ext.ReaderInterceptorContext;
+import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import jakarta.json.JsonObject;
-import java.util.Map;
-import java.io.IOException;
-import jakarta.ws.rs.ext.Provider;
-import jakarta.validation.Validation;
-import jakarta.validation.Validator;
-import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binds a JSON body to the record or map that a resource takes: {@link BodyForm} checks its form, JSON-B binds it, Bean Validation checks its
@@ -44,7 +44,8 @@ public class RequestBodies implements ReaderInterceptor {
             return json;
         }
         if (type == Map.class) {
-            return JsonBinding.JSONB.fromJson(BodyForm.checked(json, generic, "").toString(), generic);
+            return JsonBinding.JSONB.fromJson(
+                    BodyForm.checked(json, generic, "").toString(), generic);
         }
         return bind(json, type, sent -> context.setProperty(SentFields.ATTRIBUTE, sent));
     }
@@ -52,8 +53,11 @@ public class RequestBodies implements ReaderInterceptor {
     static <T> T bind(JsonObject json, Class<T> type, Consumer<SentFields> fields) {
         BodyForm form = new BodyForm(json, type, "");
         T body = JsonBinding.JSONB.fromJson(form.fitting().toString(), type);
-        Map<Boolean, Set<String>> byNull = json.keySet().stream().collect(Collectors.partitioningBy(json::isNull, Collectors.toSet()));
-        Set<String> unused = body instanceof HasAlternatives alternatives ? alternatives.unused(byNull.getOrDefault(false, Set.of())) : Set.of();
+        Map<Boolean, Set<String>> byNull =
+                json.keySet().stream().collect(Collectors.partitioningBy(json::isNull, Collectors.toSet()));
+        Set<String> unused = body instanceof HasAlternatives alternatives
+                ? alternatives.unused(byNull.getOrDefault(false, Set.of()))
+                : Set.of();
         form.refuseFaults(unused);
         refuseViolations(body);
         fields.accept(new SentFields(
@@ -67,7 +71,8 @@ public class RequestBodies implements ReaderInterceptor {
     /** A constraint's message ends the sentence "The field … must be"; the default messages would follow the server's language. */
     private static void refuseViolations(Object body) {
         Constraints.VALIDATOR.validate(body).stream()
-                .min(Comparator.comparing(violation -> violation.getPropertyPath().toString()))
+                .min(Comparator.comparing(
+                        violation -> violation.getPropertyPath().toString()))
                 .ifPresent(violation -> {
                     throw Requests.wrongForm(violation.getPropertyPath().toString(), violation.getMessage());
                 });

@@ -39,7 +39,8 @@ public final class Requests {
         if (value instanceof JsonNumber) {
             return BodyForm.whole(value, field, Long.MAX_VALUE).longValue();
         }
-        List<WrittenTime> meanings = value instanceof JsonString text ? WrittenTime.meanings(text.getString()) : List.of();
+        List<WrittenTime> meanings =
+                value instanceof JsonString text ? WrittenTime.meanings(text.getString()) : List.of();
         if (meanings.size() != 1) {
             throw wrongForm(field, "a time like 2026-12-18T14:00:00+01:00");
         }

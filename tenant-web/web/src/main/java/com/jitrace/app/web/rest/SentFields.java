@@ -1,8 +1,9 @@
 package com.jitrace.app.web.rest;
 
-import java.util.List;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
 import java.util.Set;
+
 /**
  * What binding a body to its record does not show.
  *

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest;
 
-import java.util.List;
-import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import org.jspecify.annotations.Nullable;
+import jakarta.ws.rs.core.UriInfo;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.nio.charset.StandardCharsets;
-import jakarta.ws.rs.core.Context;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import java.net.URLEncoder;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of a list that can be longer than one answer. A full answer has a {@code Link} to the next rows (RFC 8288), with the same filters. */
 public class Slice {
@@ -32,7 +32,9 @@ public class Slice {
 
     public static int number(String name, String digits, int least) {
         if (!digits.matches("[0-9]{1,9}") || Integer.parseInt(digits) < least) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"" + name + "\" must be a whole number from " + least + " to 999999999.");
+            throw Requests.refuse(
+                    "FIELD_FORM",
+                    "The parameter \"" + name + "\" must be a whole number from " + least + " to 999999999.");
         }
         return Integer.parseInt(digits);
     }
@@ -40,9 +42,13 @@ public class Slice {
     /** The header {@code Link} to the same list, with one parameter replaced. */
     public static String linkToNext(UriInfo address, String parameter, Object value) {
         StringBuilder next = new StringBuilder(address.getRequestUri().getRawPath() + "?" + parameter + "=" + value);
-        new TreeMap<>(address.getQueryParameters()).forEach((name, values) -> values.stream()
-                .filter(one -> !name.equals(parameter))
-                .forEach(one -> next.append('&').append(encoded(name)).append('=').append(encoded(one))));
+        new TreeMap<>(address.getQueryParameters())
+                .forEach((name, values) -> values.stream()
+                        .filter(one -> !name.equals(parameter))
+                        .forEach(one -> next.append('&')
+                                .append(encoded(name))
+                                .append('=')
+                                .append(encoded(one))));
         return "<" + next + ">; rel=\"next\"";
     }
 
@@ -59,7 +65,10 @@ public class Slice {
     /** @param given how many rows the body has */
     public Response answer(int rowsMax, Object body, int given) {
         Response.ResponseBuilder answer = Response.ok(body);
-        return (given < rows(limit, rowsMax) ? answer : answer.header("Link", linkToNext(address, "offset", first() + given))).build();
+        return (given < rows(limit, rowsMax)
+                        ? answer
+                        : answer.header("Link", linkToNext(address, "offset", first() + given)))
+                .build();
     }
 
     private int first() {

@@ -1,10 +1,12 @@
 package com.jitrace.app.web.rest;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "Written down and on its way to the chain")
 public record Submitted(
-        @Schema(description = "Ask for each at /submissions/{id}") List<Long> submissions,
+        @Schema(description = "Ask for each at /submissions/{id}")
+        List<Long> submissions,
+
         @Schema(description = "How many items it concerns") Optional<Integer> items) {}

@@ -1,20 +1,21 @@
 package com.jitrace.app.web.rest;
 
-import java.util.List;
-import java.util.stream.Stream;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.container.ContainerRequestFilter;
-import jakarta.ws.rs.core.Context;
-import java.util.regex.Pattern;
 import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.ext.Provider;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Refuses a filter that a list of goods does not have, since the client would take the whole list for the filtered one. */
 @Provider
 public class UnofferedFilters implements ContainerRequestFilter {
     private static final Pattern LISTS = Pattern.compile("/?(stock|goods|products|batches|submissions)/?");
-    private static final List<String> FILTERS = List.of("since", "until", "batch", "state", "status", "product", "gtin");
+    private static final List<String> FILTERS =
+            List.of("since", "until", "batch", "state", "status", "product", "gtin");
 
     @Context
     @SuppressWarnings("NullAway.Init")
@@ -22,10 +23,13 @@ public class UnofferedFilters implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (request.getMethod().equals("GET") && LISTS.matcher(request.getUriInfo().getPath()).matches()) {
+        if (request.getMethod().equals("GET")
+                && LISTS.matcher(request.getUriInfo().getPath()).matches()) {
             for (String filter : FILTERS) {
                 if (request.getUriInfo().getQueryParameters().containsKey(filter) && !isOffered(filter)) {
-                    throw Requests.refuse("FILTER", "This list has no filter \"" + filter + "\". Leave it out and choose among the rows.");
+                    throw Requests.refuse(
+                            "FILTER",
+                            "This list has no filter \"" + filter + "\". Leave it out and choose among the rows.");
                 }
             }
         }

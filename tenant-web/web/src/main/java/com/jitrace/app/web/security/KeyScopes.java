@@ -1,12 +1,12 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.web.security.operation.RestOperations;
 import com.jitrace.app.web.security.operation.RestOperation;
+import com.jitrace.app.web.security.operation.RestOperations;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import com.jitrace.app.organisation.account.Scope;
 
 /** Checks whether an API key's scopes allow a request; see {@link NeedsScope}. Roles are checked separately. */
 final class KeyScopes {

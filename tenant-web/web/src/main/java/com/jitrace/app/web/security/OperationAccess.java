@@ -1,20 +1,20 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.web.security.operation.RestOperation;
-import com.jitrace.app.organisation.account.Role;
-import jakarta.inject.Inject;
-import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.security.operation.RestOperation;
 import jakarta.annotation.Priority;
-import jakarta.ws.rs.core.Context;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.ext.Provider;
 import java.util.List;
 import java.util.Set;
-import jakarta.ws.rs.ext.Provider;
-import jakarta.ws.rs.container.ResourceInfo;
-import jakarta.ws.rs.Priorities;
-import jakarta.ws.rs.container.ContainerRequestFilter;
 
 /** Checks role and scope for the method that JAX-RS has chosen, so that a caller without the right learns nothing about the faults of a body. */
 @Provider

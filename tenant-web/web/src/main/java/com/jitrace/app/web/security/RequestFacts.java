@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.web.security.operation.RestOperations;
 import com.jitrace.app.web.security.operation.RestOperation;
+import com.jitrace.app.web.security.operation.RestOperations;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Locale;

@@ -1,9 +1,5 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.web.security.operation.RestOperations;
-import jakarta.enterprise.inject.spi.BeanManager;
-import jakarta.enterprise.inject.spi.Bean;
-import jakarta.ws.rs.Path;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -12,8 +8,11 @@ import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.session.KeptSessions;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.TrustedProxies;
+import com.jitrace.app.web.security.operation.RestOperations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -24,6 +23,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
+import jakarta.ws.rs.Path;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -63,7 +63,12 @@ public class SecurityFilter implements Filter {
     private final RandomGenerator random;
 
     @Inject
-    public SecurityFilter(WebSettings settings, Sessions sessions, CurrentUser currentUser, RandomGenerator random, RestOperations operations) {
+    public SecurityFilter(
+            WebSettings settings,
+            Sessions sessions,
+            CurrentUser currentUser,
+            RandomGenerator random,
+            RestOperations operations) {
         this.bodies = new BodyRule(operations);
         this.keyScopes = new KeyScopes(operations);
         HostRule hosts = new HostRule(settings);

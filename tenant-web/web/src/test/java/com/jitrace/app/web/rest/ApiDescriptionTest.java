@@ -1,24 +1,24 @@
 package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.jitrace.app.web.testing.WebBeans;
-import jakarta.json.JsonObject;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import com.jitrace.app.json.JsonFactory;
-import org.junit.jupiter.api.Test;
 import com.jitrace.app.web.security.operation.RestOperation;
-import java.util.stream.Stream;
-import java.util.List;
 import com.jitrace.app.web.testing.ApiDescription;
-import java.io.IOException;
-import jakarta.ws.rs.POST;
 import com.jitrace.app.web.testing.ApiDescription.Operation;
+import com.jitrace.app.web.testing.WebBeans;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonPointer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import jakarta.json.Json;
-import jakarta.json.JsonPointer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ApiDescriptionTest {
     private static final ApiDescription API = ApiDescription.BUILT;
@@ -31,14 +31,20 @@ class ApiDescriptionTest {
                 .toList();
 
         assertThat(API.operations()).extracting(Operation::call).hasSameElementsAs(built);
-        assertThat(API.operations()).extracting(operation -> operation.json().getString("operationId")).doesNotHaveDuplicates();
+        assertThat(API.operations())
+                .extracting(operation -> operation.json().getString("operationId"))
+                .doesNotHaveDuplicates();
     }
 
     @Test
     void everyOperationHasASummaryTypedBodiesAndItsProblems() {
         assertThat(API.operations()).allSatisfy(operation -> {
-            assertThat(operation.json().getString("summary", "")).as(operation.call()).hasSizeBetween(5, 60);
-            assertThat(operation.json().getJsonObject("responses")).as(operation.call()).containsKeys("400", "503", "default");
+            assertThat(operation.json().getString("summary", ""))
+                    .as(operation.call())
+                    .hasSizeBetween(5, 60);
+            assertThat(operation.json().getJsonObject("responses"))
+                    .as(operation.call())
+                    .containsKeys("400", "503", "default");
             assertThat(operation.successes()).as(operation.call()).isNotEmpty();
             Stream.concat(Stream.of(operation.bodies()), operation.successes().values().stream())
                     .flatMap(byType -> Stream.ofNullable(byType.get(ApiDescription.JSON)))
@@ -50,7 +56,8 @@ class ApiDescriptionTest {
     private static void assertTyped(JsonObject reference, String where) {
         JsonObject schema = API.resolve(reference);
         if (schema.containsKey("properties")) {
-            ApiDescription.objects(schema, "properties").forEach((name, field) -> assertTyped(field, where + " ." + name));
+            ApiDescription.objects(schema, "properties")
+                    .forEach((name, field) -> assertTyped(field, where + " ." + name));
         } else if (schema.get("items") instanceof JsonObject row) {
             assertTyped(row, where);
         } else if (schema.get("additionalProperties") instanceof JsonObject value) {
@@ -62,7 +69,8 @@ class ApiDescriptionTest {
 
     @Test
     void nothingBreaksAProgramThatWasWrittenAgainstTheReleasedDescription() {
-        assertThat(BreakingChanges.between(ApiDescription.read("/released-openapi.json"), API)).isEmpty();
+        assertThat(BreakingChanges.between(ApiDescription.read("/released-openapi.json"), API))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -84,7 +92,9 @@ class ApiDescriptionTest {
         JsonPointer pointer = Json.createPointer(where);
         JsonObject changed = replacement == null
                 ? pointer.remove(API.json())
-                : pointer.replace(API.json(), JsonFactory.read("{\"value\":" + replacement + "}").get("value"));
+                : pointer.replace(
+                        API.json(),
+                        JsonFactory.read("{\"value\":" + replacement + "}").get("value"));
 
         assertThat(BreakingChanges.between(API, new ApiDescription(changed)))
                 .isNotEmpty()
@@ -93,13 +103,19 @@ class ApiDescriptionTest {
 
     @Test
     void theTablesOfTheManualComeFromTheDescription() throws IOException {
-        Path manual = Path.of("src").toRealPath().resolve("../../../docs/rest-api.md").normalize();
+        Path manual =
+                Path.of("src").toRealPath().resolve("../../../docs/rest-api.md").normalize();
         String written = Files.readString(manual);
         String generated = ManualTables.regenerate(written);
         Path right = Path.of("target/rest-api.md");
         Files.writeString(right, generated);
 
-        assertThat(written).as("copy " + right.toAbsolutePath() + " to " + manual).isEqualTo(generated);
-        assertThat(generated).contains(API.operations().stream().map(operation -> "| `" + operation.call() + "` |").toList());
+        assertThat(written)
+                .as("copy " + right.toAbsolutePath() + " to " + manual)
+                .isEqualTo(generated);
+        assertThat(generated)
+                .contains(API.operations().stream()
+                        .map(operation -> "| `" + operation.call() + "` |")
+                        .toList());
     }
 }

@@ -43,8 +43,10 @@ class AssembliesIT {
         assertThat(MAKER.post("assemblies/bills/" + wheels.product(), circle).faults())
                 .containsExactly("assembly.bill-circle");
         Body tooMany = Body.of("lines", List.of(line(screw, 1_000_001, "LOT")));
-        assertThat(MAKER.post("assemblies/bills/" + cars.product(), tooMany).problem(400)).isEqualTo("FIELD_FORM");
-        Body heap = onlyWheels(0, 0, 4).and("counted", List.of(Body.of("lot", screwLot).and("quantity", 1_000_001)));
+        assertThat(MAKER.post("assemblies/bills/" + cars.product(), tooMany).problem(400))
+                .isEqualTo("FIELD_FORM");
+        Body heap = onlyWheels(0, 0, 4)
+                .and("counted", List.of(Body.of("lot", screwLot).and("quantity", 1_000_001)));
         assertThat(MAKER.post("assemblies", heap).problem(400)).isEqualTo("FIELD_FORM");
         assertThat(refusals(whole(0, 0, 3))).containsExactly("assembly.missing");
         assertThat(refusals(whole(0, 0, 5))).containsExactly("assembly.surplus");

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.web.testing.ApiDescription;
+import com.jitrace.app.web.testing.ApiDescription.Operation;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import com.jitrace.app.web.testing.ApiDescription;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import jakarta.json.JsonValue;
 import java.util.Objects;
-import com.jitrace.app.web.testing.ApiDescription.Operation;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Finds what would break a program that was written against an older description. It is our own because openapi-diff misses about half of the
@@ -27,8 +27,13 @@ final class BreakingChanges {
 
     static List<String> between(ApiDescription before, ApiDescription now) {
         BreakingChanges changes = new BreakingChanges(before, now);
-        Map<String, Operation> today = now.operations().stream().collect(Collectors.toMap(Operation::call, Function.identity()));
-        changes.each(before.operations().stream().collect(Collectors.toMap(Operation::call, Function.identity())), today, "", changes::operation);
+        Map<String, Operation> today =
+                now.operations().stream().collect(Collectors.toMap(Operation::call, Function.identity()));
+        changes.each(
+                before.operations().stream().collect(Collectors.toMap(Operation::call, Function.identity())),
+                today,
+                "",
+                changes::operation);
         return changes.found;
     }
 
@@ -51,14 +56,26 @@ final class BreakingChanges {
         for (String fixed : List.of("operationId", "x-scope")) {
             demand(old.json().get(fixed).equals(today.json().get(fixed)), call + " has another " + fixed);
         }
-        demand(today.roles().isEmpty() || (!old.roles().isEmpty() && today.roles().containsAll(old.roles())), call + " allows fewer callers");
-        demand(today.json().getInt("x-body-bytes-max", 0) >= old.json().getInt("x-body-bytes-max", 0), call + " takes smaller bodies");
+        demand(
+                today.roles().isEmpty()
+                        || (!old.roles().isEmpty() && today.roles().containsAll(old.roles())),
+                call + " allows fewer callers");
+        demand(
+                today.json().getInt("x-body-bytes-max", 0) >= old.json().getInt("x-body-bytes-max", 0),
+                call + " takes smaller bodies");
         demand(today.bodies().isEmpty() || !old.bodies().isEmpty(), call + " demands a body");
-        each(parameters(before, old), parameters(now, today), call + " ?", (was, is, where) ->
-                schema(was.getJsonObject("schema"), is.getJsonObject("schema"), where, true));
+        each(
+                parameters(before, old),
+                parameters(now, today),
+                call + " ?",
+                (was, is, where) -> schema(was.getJsonObject("schema"), is.getJsonObject("schema"), where, true));
         each(old.bodies(), today.bodies(), call + " body ", (was, is, where) -> schema(was, is, where, true));
-        each(old.successes(), today.successes(), call + " answer ", (oldTypes, types, status) ->
-                each(oldTypes, types, status + " ", (was, is, where) -> schema(was, is, where, false)));
+        each(
+                old.successes(),
+                today.successes(),
+                call + " answer ",
+                (oldTypes, types, status) ->
+                        each(oldTypes, types, status + " ", (was, is, where) -> schema(was, is, where, false)));
     }
 
     private static Map<String, JsonObject> parameters(ApiDescription api, Operation operation) {
@@ -76,11 +93,19 @@ final class BreakingChanges {
         List<String> required = ApiDescription.required(today);
         if (request) {
             demand(wasRequired.containsAll(required), where + " requires more fields");
-            demand(!today.containsKey("enum") || (old.containsKey("enum") && today.getJsonArray("enum").containsAll(old.getJsonArray("enum"))), where + " takes fewer values");
+            demand(
+                    !today.containsKey("enum")
+                            || (old.containsKey("enum")
+                                    && today.getJsonArray("enum").containsAll(old.getJsonArray("enum"))),
+                    where + " takes fewer values");
         } else {
             demand(required.containsAll(wasRequired), where + " may lack a field that it always had");
         }
-        each(ApiDescription.objects(old, "properties"), ApiDescription.objects(today, "properties"), where + " .", (was, is, field) -> schema(was, is, field, request));
+        each(
+                ApiDescription.objects(old, "properties"),
+                ApiDescription.objects(today, "properties"),
+                where + " .",
+                (was, is, field) -> schema(was, is, field, request));
         for (String inner : List.of("items", "additionalProperties")) {
             if (old.get(inner) instanceof JsonObject was) {
                 schema(was, ApiDescription.object(today, inner), where + "[]", request);

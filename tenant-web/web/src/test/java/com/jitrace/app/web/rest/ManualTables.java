@@ -1,22 +1,36 @@
 package com.jitrace.app.web.rest;
 
-import java.util.Comparator;
-import jakarta.json.JsonObject;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
 import com.jitrace.app.web.testing.ApiDescription;
-import java.util.stream.Collectors;
 import com.jitrace.app.web.testing.ApiDescription.Operation;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the tables of docs/rest-api.md from the description. Each follows a comment that names its tag, or "Bodies". */
 final class ManualTables {
     private static final ApiDescription API = ApiDescription.BUILT;
     private static final Pattern TABLE = Pattern.compile("(<!-- generated: (.+) -->\\n)(?:\\|.*\\n)*");
-    private static final Map<String, String> LETTERS = Map.of("OPERATOR", "O", "BRAND_ADMIN", "A", "BRAND_USER", "U", "DISTRIBUTOR", "D", "SUPPLIER", "S", "CLERK", "C", "AUDITOR", "X");
+    private static final Map<String, String> LETTERS = Map.of(
+            "OPERATOR",
+            "O",
+            "BRAND_ADMIN",
+            "A",
+            "BRAND_USER",
+            "U",
+            "DISTRIBUTOR",
+            "D",
+            "SUPPLIER",
+            "S",
+            "CLERK",
+            "C",
+            "AUDITOR",
+            "X");
     private static final List<String> GOODS = List.of("codes", "unit", "batch", "first", "last");
     private static final List<String> PLACE = List.of("region", "city");
 
@@ -24,17 +38,26 @@ final class ManualTables {
 
     static String regenerate(String page) {
         return TABLE.matcher(page)
-                .replaceAll(table -> Matcher.quoteReplacement(table.group(1) + (table.group(2).equals("Bodies") ? bodies() : calls(table.group(2)))));
+                .replaceAll(table -> Matcher.quoteReplacement(
+                        table.group(1) + (table.group(2).equals("Bodies") ? bodies() : calls(table.group(2)))));
     }
 
     private static Stream<Operation> sorted() {
-        return API.operations().stream().sorted(Comparator.comparing(Operation::path).thenComparing(Operation::verb));
+        return API.operations().stream()
+                .sorted(Comparator.comparing(Operation::path).thenComparing(Operation::verb));
     }
 
     private static String calls(String tag) {
-        return sorted().filter(operation -> ApiDescription.texts(operation.json(), "tags").contains(tag))
-                .map(operation -> "| `%s` | %s | %s | %s |\n".formatted(operation.call(), roles(operation.roles()),
-                        operation.roles().isEmpty() ? "" : operation.json().getString("x-scope"), operation.json().getString("summary")))
+        return sorted().filter(operation ->
+                        ApiDescription.texts(operation.json(), "tags").contains(tag))
+                .map(operation -> "| `%s` | %s | %s | %s |\n"
+                        .formatted(
+                                operation.call(),
+                                roles(operation.roles()),
+                                operation.roles().isEmpty()
+                                        ? ""
+                                        : operation.json().getString("x-scope"),
+                                operation.json().getString("summary")))
                 .collect(Collectors.joining("", "| call | roles | scope | use |\n|---|---|---|---|\n", ""));
     }
 
@@ -42,11 +65,14 @@ final class ManualTables {
         if (roles.isEmpty()) {
             return "public";
         }
-        return roles.size() == LETTERS.size() ? "all" : roles.stream().map(LETTERS::get).collect(Collectors.joining(" "));
+        return roles.size() == LETTERS.size()
+                ? "all"
+                : roles.stream().map(LETTERS::get).collect(Collectors.joining(" "));
     }
 
     private static String bodies() {
-        return sorted().flatMap(operation -> Stream.ofNullable(operation.bodies().get(ApiDescription.JSON))
+        return sorted().flatMap(operation -> Stream.ofNullable(
+                                operation.bodies().get(ApiDescription.JSON))
                         .map(API::resolve)
                         .filter(schema -> schema.containsKey("properties"))
                         .map(schema -> "| `%s` | %s |\n".formatted(operation.path(), fields(schema))))
@@ -57,12 +83,16 @@ final class ManualTables {
         Map<String, JsonObject> properties = ApiDescription.objects(schema, "properties");
         List<String> required = ApiDescription.required(schema);
         List<String> words = new ArrayList<>();
-        boolean goods = properties.keySet().containsAll(GOODS) && properties.keySet().removeAll(GOODS);
-        boolean place = properties.keySet().containsAll(PLACE) && !required.contains("region") && properties.keySet().removeAll(PLACE);
+        boolean goods =
+                properties.keySet().containsAll(GOODS) && properties.keySet().removeAll(GOODS);
+        boolean place = properties.keySet().containsAll(PLACE)
+                && !required.contains("region")
+                && properties.keySet().removeAll(PLACE);
         if (goods) {
             words.add("*goods*");
         }
-        properties.forEach((name, field) -> words.add("`" + name + (required.contains(name) ? "`" : "?`") + form(API.resolve(field))));
+        properties.forEach((name, field) ->
+                words.add("`" + name + (required.contains(name) ? "`" : "?`") + form(API.resolve(field))));
         if (place) {
             words.add("*place*");
         }
@@ -76,6 +106,8 @@ final class ManualTables {
         if (schema.containsKey("properties")) {
             return " {" + fields(schema) + "}";
         }
-        return schema.containsKey("items") ? " [" + form(API.resolve(schema.getJsonObject("items"))).strip() + "]" : "";
+        return schema.containsKey("items")
+                ? " [" + form(API.resolve(schema.getJsonObject("items"))).strip() + "]"
+                : "";
     }
 }

@@ -1,17 +1,19 @@
 package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
-import com.jitrace.app.web.testing.TestBrand;
+import static org.assertj.core.api.Assertions.tuple;
+
 import com.jitrace.app.web.testing.ApiClient;
-import org.junit.jupiter.params.ParameterizedTest;
+import com.jitrace.app.web.testing.ApiDescription;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import java.util.List;
-import com.jitrace.app.web.testing.ApiDescription;
-import com.jitrace.app.web.testing.Reply;
-import com.jitrace.app.web.testing.Batch;
-import static org.assertj.core.api.Assertions.tuple;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** What the console shows as numbers, search results and lists, as a program gets it. */
 class NumbersAndSearchIT {
     private static final TestBrand BRAND = TestBrand.shared();
@@ -59,11 +61,20 @@ class NumbersAndSearchIT {
         assertThat(List.of(first.rows().getFirst(), second.rows().getFirst()))
                 .extracting(row -> row.getString("ref"))
                 .containsExactlyInAnyOrder(older.ref(), newer.ref());
-        assertThat(BRAND.user.list("products?gtin=" + older.gtin())).extracting(row -> row.getString("id")).containsExactly(product);
+        assertThat(BRAND.user.list("products?gtin=" + older.gtin()))
+                .extracting(row -> row.getString("id"))
+                .containsExactly(product);
     }
 
     @ParameterizedTest
-    @CsvSource({"numbers?by=colour,FIELD_FORM", "numbers?days=367,FIELD_FORM", "goods?stage=lost,FIELD_FORM", "goods?page=0,FIELD_FORM", "goods?since=1,FILTER", "batches?state=SENT,FILTER"})
+    @CsvSource({
+        "numbers?by=colour,FIELD_FORM",
+        "numbers?days=367,FIELD_FORM",
+        "goods?stage=lost,FIELD_FORM",
+        "goods?page=0,FIELD_FORM",
+        "goods?since=1,FILTER",
+        "batches?state=SENT,FILTER"
+    })
     void aWrongParameterIsRefused(String path, String code) {
         assertThat(BRAND.user.get(path).problem(400)).isEqualTo(code);
     }

@@ -1,27 +1,34 @@
 package com.jitrace.app.web.rest;
 
-import jakarta.json.bind.annotation.JsonbProperty;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import com.jitrace.app.json.JsonFactory;
-import jakarta.json.JsonValue;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import jakarta.ws.rs.WebApplicationException;
-import jakarta.json.JsonObject;
-import java.util.Map;
-import org.junit.jupiter.params.provider.CsvSource;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.Valid;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-class RequestBodiesTest {
-    public enum Colour { RED, GREEN }
+import com.jitrace.app.json.JsonFactory;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import jakarta.json.bind.annotation.JsonbProperty;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.ws.rs.WebApplicationException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-    public record Line(String name, @Max(value = 9, message = "at most {value}") int count, Optional<Double> weight) {}
+class RequestBodiesTest {
+    public enum Colour {
+        RED,
+        GREEN
+    }
+
+    public record Line(
+            String name,
+            @Max(value = 9, message = "at most {value}") int count,
+            Optional<Double> weight) {}
 
     public record Order(
             String title,
@@ -49,7 +56,8 @@ class RequestBodiesTest {
                 "title":"a","urgent":true,"words":{"a":"b"}}""".replace("\n", "");
         Order order = bind(json);
 
-        assertThat(order.lines()).contains(List.of(new Line("葡萄", 2, Optional.of(1.5)), new Line("", 0, Optional.empty())));
+        assertThat(order.lines())
+                .contains(List.of(new Line("葡萄", 2, Optional.of(1.5)), new Line("", 0, Optional.empty())));
         assertThat(order.subject()).contains("b");
         assertThat(order.id()).contains(9007199254740993L);
         assertThat(JsonBinding.JSONB.toJson(order)).isEqualTo(json);
@@ -59,7 +67,14 @@ class RequestBodiesTest {
     void nullCountsAsLeftOut() {
         Order order = bind("{\"title\":\"a\",\"lines\":null,\"any\":null}");
 
-        assertThat(List.of(order.lines(), order.one(), order.id(), order.urgent(), order.colour(), order.words(), order.any()))
+        assertThat(List.of(
+                        order.lines(),
+                        order.one(),
+                        order.id(),
+                        order.urgent(),
+                        order.colour(),
+                        order.words(),
+                        order.any()))
                 .containsOnly(Optional.empty());
         assertThat(sent).containsExactly(new SentFields(List.of(), Set.of("lines", "any")));
     }
@@ -87,7 +102,8 @@ class RequestBodiesTest {
             {'title':'a','lines':[{'name':'b','count':10}]}  | FIELD_FORM    | lines[0].count | must be at most 9
             """)
     void aWrongFieldIsRefusedWithItsName(String json, String code, String field, String words) {
-        WebApplicationException refused = catchThrowableOfType(WebApplicationException.class, () -> bind(json.replace('\'', '"')));
+        WebApplicationException refused =
+                catchThrowableOfType(WebApplicationException.class, () -> bind(json.replace('\'', '"')));
 
         JsonObject problem = JsonFactory.read((String) refused.getResponse().getEntity());
         assertThat(problem.getInt("status")).isEqualTo(400);

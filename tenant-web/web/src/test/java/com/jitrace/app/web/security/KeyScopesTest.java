@@ -35,8 +35,7 @@ class KeyScopesTest {
         assertThat(scopes.refuse(asked, Set.of(Scope.ALL))).isEmpty();
         if (scope != Scope.ALL) {
             Scope other = scope == Scope.CAPTURE ? Scope.CATALOGUE : Scope.CAPTURE;
-            assertThat(scopes.refuse(asked, Set.of(other))
-                            .map(r -> r.problem().code()))
+            assertThat(scopes.refuse(asked, Set.of(other)).map(r -> r.problem().code()))
                     .contains("SCOPE");
         }
     }

@@ -128,7 +128,9 @@ class RulesTest {
     })
     void aBodyOverItsLimitIs413BeforeAByteIsRead(String path, String type, long length, Integer status) {
         Facts facts = new Facts("POST", path).type(type).length(length);
-        assertThat(new BodyRule(FakeWeb.OPERATIONS).refuse(facts.asked()).map(r -> r.problem().status()))
+        assertThat(new BodyRule(FakeWeb.OPERATIONS)
+                        .refuse(facts.asked())
+                        .map(r -> r.problem().status()))
                 .isEqualTo(Optional.ofNullable(status));
     }
 
@@ -137,9 +139,13 @@ class RulesTest {
         Facts form = new Facts("POST", "/console/products.xhtml")
                 .type("application/x-www-form-urlencoded")
                 .chunked();
-        assertThat(new BodyRule(FakeWeb.OPERATIONS).refuse(form.asked()).map(r -> r.problem().status()))
+        assertThat(new BodyRule(FakeWeb.OPERATIONS)
+                        .refuse(form.asked())
+                        .map(r -> r.problem().status()))
                 .contains(411);
-        assertThat(new BodyRule(FakeWeb.OPERATIONS).refuse(form.type("application/json").asked())).isEmpty();
+        assertThat(new BodyRule(FakeWeb.OPERATIONS)
+                        .refuse(form.type("application/json").asked()))
+                .isEmpty();
     }
 
     @Test

@@ -36,7 +36,9 @@ public final class ApiClient {
     /** Has a new API key of this person. */
     public static ApiClient of(SignedIn person) {
         Accounts accounts = TestApplication.running().the(Accounts.class);
-        String key = TestApplication.running().the(ApiKeys.class).issue(accounts.login(person.accountId()), "test", Duration.ofDays(365));
+        String key = TestApplication.running()
+                .the(ApiKeys.class)
+                .issue(accounts.login(person.accountId()), "test", Duration.ofDays(365));
         return VISITOR.with("Authorization", "Bearer " + key);
     }
 

@@ -1,17 +1,17 @@
 package com.jitrace.app.web.testing;
 
-import java.util.Locale;
-import jakarta.json.JsonObject;
-import java.util.Map;
-import jakarta.json.JsonValue;
-import jakarta.json.JsonString;
-import jakarta.json.JsonReader;
 import com.jitrace.app.json.JsonFactory;
-import java.util.TreeMap;
-import java.util.List;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import java.util.ArrayList;
-import java.util.Objects;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** An OpenAPI description, as far as ours uses the format. */
 public record ApiDescription(JsonObject json) {
@@ -54,15 +54,19 @@ public record ApiDescription(JsonObject json) {
     }
 
     public static ApiDescription read(String resource) {
-        try (JsonReader reader = JsonFactory.reader(Objects.requireNonNull(ApiDescription.class.getResourceAsStream(resource), resource))) {
+        try (JsonReader reader = JsonFactory.reader(
+                Objects.requireNonNull(ApiDescription.class.getResourceAsStream(resource), resource))) {
             return new ApiDescription(reader.readObject());
         }
     }
 
     public List<Operation> operations() {
         List<Operation> all = new ArrayList<>();
-        objects(json, "paths").forEach((path, verbs) -> verbs.forEach((verb, operation) ->
-                all.add(new Operation(verb.toUpperCase(Locale.ROOT), path.substring(TestSite.API.length()), operation.asJsonObject()))));
+        objects(json, "paths")
+                .forEach((path, verbs) -> verbs.forEach((verb, operation) -> all.add(new Operation(
+                        verb.toUpperCase(Locale.ROOT),
+                        path.substring(TestSite.API.length()),
+                        operation.asJsonObject()))));
         return all;
     }
 

@@ -1,20 +1,21 @@
 package com.jitrace.app.web.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Locale;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonArray;
-import java.util.Map;
-import jakarta.json.JsonNumber;
-import java.util.Comparator;
-import jakarta.json.JsonValue;
+
 import com.jitrace.app.json.JsonFactory;
-import jakarta.json.JsonReader;
-import java.util.List;
-import java.util.ArrayList;
 import com.jitrace.app.web.security.Problem;
-import java.io.ByteArrayInputStream;
 import com.jitrace.app.web.testing.ApiDescription.Operation;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonValue;
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /** Holds each answer that a test gets against the OpenAPI description, since a method that returns a Response can declare what it likes. */
 final class DescribedAnswers {
@@ -26,20 +27,24 @@ final class DescribedAnswers {
     static void check(Reply reply) {
         String path = reply.http().uri().getPath();
         OPERATIONS.stream()
-                .filter(operation -> operation.verb().equals(reply.http().request().method())
-                        && path.matches(TestSite.API + operation.path().replaceAll("\\{\\w+}", "[^/]+")))
-                .max(Comparator.comparing(operation -> operation.path().replaceAll("\\{\\w+}", "").length()))
+                .filter(operation ->
+                        operation.verb().equals(reply.http().request().method())
+                                && path.matches(TestSite.API + operation.path().replaceAll("\\{\\w+}", "[^/]+")))
+                .max(Comparator.comparing(
+                        operation -> operation.path().replaceAll("\\{\\w+}", "").length()))
                 .ifPresent(operation -> assertThat(faults(operation, reply))
                         .as("the answer %d to %s against its description", reply.status(), operation.call())
                         .isEmpty());
     }
 
     private static List<String> faults(Operation operation, Reply reply) {
-        JsonObject declared = ApiDescription.object(operation.json(), "responses").getJsonObject(String.valueOf(reply.status()));
+        JsonObject declared =
+                ApiDescription.object(operation.json(), "responses").getJsonObject(String.valueOf(reply.status()));
         if (declared == null) {
             return List.of("its status is not declared");
         }
-        String type = reply.http().headers().firstValue("Content-Type").orElse("").split(";", -1)[0];
+        String type =
+                reply.http().headers().firstValue("Content-Type").orElse("").split(";", -1)[0];
         JsonObject content = ApiDescription.object(API.resolve(declared), "content");
         if (content.containsKey("*/*") || reply.bytes().length == 0) {
             return List.of();
@@ -74,7 +79,11 @@ final class DescribedAnswers {
                 if (!properties.isEmpty() && !properties.containsKey(name)) {
                     faults.add(where + "." + name + " is not declared");
                 }
-                compare(field, properties.getOrDefault(name, ApiDescription.object(schema, "additionalProperties")), where + "." + name, faults);
+                compare(
+                        field,
+                        properties.getOrDefault(name, ApiDescription.object(schema, "additionalProperties")),
+                        where + "." + name,
+                        faults);
             });
         }
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.testing;
 
-import com.jitrace.app.web.rest.DescriptionServlet;
 import com.jitrace.app.web.chain.ChainServlet;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.publicpage.LinkAnswers;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.rest.Api;
+import com.jitrace.app.web.rest.DescriptionServlet;
 import com.jitrace.app.web.security.Idempotency;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;

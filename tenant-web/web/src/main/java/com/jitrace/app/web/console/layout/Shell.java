@@ -114,7 +114,8 @@ public class Shell {
 
     /** The message while the network certifies no blocks, or "". */
     public String standstill() {
-        return chainAvailability.standstill()
+        return chainAvailability
+                .standstill()
                 .map(why -> say("standstill.banner", sentence(why)))
                 .orElse("");
     }

@@ -41,11 +41,7 @@ public class AssemblePage {
 
     @Inject
     AssemblePage(
-            AssemblingItems assembling,
-            TraceNames names,
-            Shell shell,
-            MovementOutcome outcome,
-            PlaceField placeField) {
+            AssemblingItems assembling, TraceNames names, Shell shell, MovementOutcome outcome, PlaceField placeField) {
         this.assembling = assembling;
         this.names = names;
         this.shell = shell;

@@ -24,8 +24,7 @@ public class PartnerAdmissionForm {
     private String partner = "";
 
     @Inject
-    PartnerAdmissionForm(
-            OrganisationsPage organisations, Admission admission, InvitingPartners inviting, Shell shell) {
+    PartnerAdmissionForm(OrganisationsPage organisations, Admission admission, InvitingPartners inviting, Shell shell) {
         this.organisations = organisations;
         this.admission = admission;
         this.inviting = inviting;

@@ -30,8 +30,7 @@ public class PartnerList {
     private @Nullable List<Row> rows;
 
     @Inject
-    PartnerList(
-            Authorising authorising, ListingProducts listing, Phrases phrases, Here here, PartnerChoices partners) {
+    PartnerList(Authorising authorising, ListingProducts listing, Phrases phrases, Here here, PartnerChoices partners) {
         this.authorising = authorising;
         this.listing = listing;
         this.phrases = phrases;

@@ -67,7 +67,10 @@ public class PartnersPage {
         if (!known
                 || !goods
                 || acts.isEmpty()
-                || !choices.actChoices().stream().map(PartnerChoices.Choice::party).toList().containsAll(acts)
+                || !choices.actChoices().stream()
+                        .map(PartnerChoices.Choice::party)
+                        .toList()
+                        .containsAll(acts)
                 || days < 1
                 || days > DAYS_MAX
                 || begin.isEmpty()) {

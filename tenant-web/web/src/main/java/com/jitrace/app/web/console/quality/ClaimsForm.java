@@ -34,14 +34,12 @@ public class ClaimsForm {
     }
 
     public boolean isSendable() {
-        return page.notice().isOpen()
-                && page.notice().fromParty().isEmpty()
-                && claims().isEmpty()
-                && page.isStaff();
+        return page.notice().isOpen() && page.notice().fromParty().isEmpty() && claims().isEmpty() && page.isStaff();
     }
 
     public @Nullable String send() {
-        SendingClaims.Outcome outcome = sending.send(page.id(), days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : 0);
+        SendingClaims.Outcome outcome =
+                sending.send(page.id(), days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : 0);
         return outcome == SendingClaims.Outcome.SENT
                 ? shell.go("qualitynotice", "quality.send.SENT") + "&id=" + page.id()
                 : shell.refuse(shell.say("quality.send." + outcome));

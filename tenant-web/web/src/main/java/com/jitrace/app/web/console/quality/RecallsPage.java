@@ -111,10 +111,7 @@ public class RecallsPage {
         if (!lotOrUnit.isBlank()) {
             return lotOrUnit.trim();
         }
-        return batch.isEmpty()
-                ? recalling.gtin(product)
-                        .orElse("")
-                : batch;
+        return batch.isEmpty() ? recalling.gtin(product).orElse("") : batch;
     }
 
     /** The effect in words, the most important numbers first; empty before the first step. */

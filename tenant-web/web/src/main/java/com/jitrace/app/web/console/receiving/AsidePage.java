@@ -25,7 +25,12 @@ public class AsidePage {
     private final Here here;
 
     @Inject
-    AsidePage(ListingWaitingParts listing, ClearingGates clearing, OverridingDecisions overriding, Shell shell, Here here) {
+    AsidePage(
+            ListingWaitingParts listing,
+            ClearingGates clearing,
+            OverridingDecisions overriding,
+            Shell shell,
+            Here here) {
         this.listing = listing;
         this.clearing = clearing;
         this.overriding = overriding;

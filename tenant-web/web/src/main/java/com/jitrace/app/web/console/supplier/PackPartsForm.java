@@ -32,7 +32,8 @@ public class PackPartsForm {
         if (!parts.isReady()) {
             return null;
         }
-        PackingIntoCases.Outcome result = packing.pack(parts.getRange().selection(), each, parts.getPlace().where());
+        PackingIntoCases.Outcome result = packing.pack(
+                parts.getRange().selection(), each, parts.getPlace().where());
         if (result instanceof PackingIntoCases.Packed packed) {
             return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
         }

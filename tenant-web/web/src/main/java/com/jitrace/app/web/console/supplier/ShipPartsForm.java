@@ -59,7 +59,12 @@ public class ShipPartsForm {
         return known.isEmpty()
                 ? shell.refuse(shell.say("goods.no-addressee"))
                 : outcome.tell(
-                        "supplies", "ship", movements.record(new ShipGoods(parts.getRange().selection(), to, parts.getPlace().where())));
+                        "supplies",
+                        "ship",
+                        movements.record(new ShipGoods(
+                                parts.getRange().selection(),
+                                to,
+                                parts.getPlace().where())));
     }
 
     public String getTo() {

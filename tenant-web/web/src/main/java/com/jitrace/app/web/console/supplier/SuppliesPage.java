@@ -127,7 +127,8 @@ public class SuppliesPage {
     }
 
     public @Nullable String labels(String batch) {
-        labelling.labels(batch)
+        labelling
+                .labels(batch)
                 .ifPresentOrElse(
                         pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),
                         () -> shell.refuse(shell.say("part.no-cases")));

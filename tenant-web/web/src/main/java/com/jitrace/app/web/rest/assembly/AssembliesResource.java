@@ -1,29 +1,26 @@
 package com.jitrace.app.web.rest.assembly;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.Submitted;
-import jakarta.validation.Valid;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
-import com.jitrace.app.web.rest.assembly.BenchRequest.PieceCountRequest;
-import com.jitrace.app.web.rest.assembly.BenchRequest.ScrapRequest;
-import com.jitrace.app.web.rest.assembly.BenchRequest.PartRemovalRequest;
-import com.jitrace.app.web.rest.assembly.BenchRequest.AssemblyRequest;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.assembly.DesigningProducts;
 import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
+import com.jitrace.app.web.rest.assembly.BenchRequest.AssemblyRequest;
+import com.jitrace.app.web.rest.assembly.BenchRequest.PartRemovalRequest;
+import com.jitrace.app.web.rest.assembly.BenchRequest.PieceCountRequest;
+import com.jitrace.app.web.rest.assembly.BenchRequest.ScrapRequest;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.validation.Valid;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -33,6 +30,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Building parts into items, with the bills of material and the stock of counted pieces. */
 @Path("assemblies")
@@ -41,26 +41,77 @@ import java.util.Optional;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK})
 public class AssembliesResource {
-    public record AssemblyComparisonRequest(String item, Optional<List<String>> parts, Optional<List<@Valid CountedPieces>> counted, @Schema(description = "False if more parts follow; otherwise missing parts are a fault") Optional<Boolean> whole) implements AssemblyFields {}
+    public record AssemblyComparisonRequest(
+            String item,
+            Optional<List<String>> parts,
+            Optional<List<@Valid CountedPieces>> counted,
 
-    public record AssemblyComparison(boolean complete, List<ComparedBillLine> lines, @Schema(description = "Why it cannot be built") List<Answers.Fault> troubles) {}
+            @Schema(description = "False if more parts follow; otherwise missing parts are a fault")
+            Optional<Boolean> whole)
+            implements AssemblyFields {}
 
-    public record ComparedBillLine(@Schema(description = "The part number's id") String part, long quantity, Tracing tracing, boolean shown, @Schema(description = "Pieces that are in the item already") long inside, @Schema(description = "Pieces of this request") long added, long missing) {
+    public record AssemblyComparison(
+            boolean complete,
+            List<ComparedBillLine> lines,
+            @Schema(description = "Why it cannot be built") List<Answers.Fault> troubles) {}
+
+    public record ComparedBillLine(
+            @Schema(description = "The part number's id") String part,
+            long quantity,
+            Tracing tracing,
+            boolean shown,
+
+            @Schema(description = "Pieces that are in the item already")
+            long inside,
+
+            @Schema(description = "Pieces of this request") long added,
+            long missing) {
         static ComparedBillLine of(AsBuilt.Line line) {
             Bill.Line designed = line.designed();
-            return new ComparedBillLine(designed.part(), designed.quantity(), designed.tracing(), designed.shown(), line.inside(), line.added(), line.missing());
+            return new ComparedBillLine(
+                    designed.part(),
+                    designed.quantity(),
+                    designed.tracing(),
+                    designed.shown(),
+                    line.inside(),
+                    line.added(),
+                    line.missing());
         }
     }
 
-    public record PieceBalance(@Schema(description = "Its id on the chain") String lot, @Schema(description = "Empty if this organisation does not know it") String label, String product, long quantity) {}
+    public record PieceBalance(
+            @Schema(description = "Its id on the chain") String lot,
 
-    public record BillAnswer(String product, @Schema(description = "From 1; 0 if there is no bill yet") int version, List<BillLine> lines) {
+            @Schema(description = "Empty if this organisation does not know it")
+            String label,
+
+            String product,
+            long quantity) {}
+
+    public record BillAnswer(
+            String product,
+
+            @Schema(description = "From 1; 0 if there is no bill yet")
+            int version,
+
+            List<BillLine> lines) {
         static BillAnswer of(Bill bill) {
-            return new BillAnswer(bill.product(), bill.version(), bill.lines().stream().map(line -> new BillLine(line.part(), line.quantity(), line.tracing(), line.shown())).toList());
+            return new BillAnswer(
+                    bill.product(),
+                    bill.version(),
+                    bill.lines().stream()
+                            .map(line -> new BillLine(line.part(), line.quantity(), line.tracing(), line.shown()))
+                            .toList());
         }
     }
 
-    public record BillLine(@Schema(description = "The part number's id") String part, long quantity, Tracing tracing, @Schema(description = "Whether the product's page shows these parts") boolean shown) {}
+    public record BillLine(
+            @Schema(description = "The part number's id") String part,
+            long quantity,
+            Tracing tracing,
+
+            @Schema(description = "Whether the product's page shows these parts")
+            boolean shown) {}
 
     @Inject
     private AssemblingItems assembling;
@@ -73,25 +124,34 @@ public class AssembliesResource {
     @Operation(operationId = "assembleItem", summary = "Build parts into an item")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response assemble(AssemblyRequest request) {
-        return Answers.recorded(assembling.assemble(request.scanned(), request.whole().orElse(true), request.where()));
+        return Answers.recorded(
+                assembling.assemble(request.scanned(), request.whole().orElse(true), request.where()));
     }
 
     @POST
     @Path("comparisons")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "compareAssembly", summary = "Compare parts with the bill of material", description = "Records nothing.")
+    @Operation(
+            operationId = "compareAssembly",
+            summary = "Compare parts with the bill of material",
+            description = "Records nothing.")
     public AssemblyComparison compare(AssemblyComparisonRequest request) {
         AsBuilt built = assembling.compare(request.scanned(), request.whole().orElse(true));
         return new AssemblyComparison(
                 built.complete(),
                 built.lines().stream().map(ComparedBillLine::of).toList(),
-                built.refusals().stream().map(refusal -> Answers.Fault.of(refusal.subject(), refusal.code())).toList());
+                built.refusals().stream()
+                        .map(refusal -> Answers.Fault.of(refusal.subject(), refusal.code()))
+                        .toList());
     }
 
     @POST
     @Path("removals")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "removeParts", summary = "Take parts out of an item", description = "The holder of the item then holds them.")
+    @Operation(
+            operationId = "removeParts",
+            summary = "Take parts out of an item",
+            description = "The holder of the item then holds them.")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response takeOut(PartRemovalRequest request) {
         return Answers.recorded(assembling.takeOut(request.scanned(), request.where()));
@@ -103,7 +163,8 @@ public class AssembliesResource {
     @Operation(operationId = "scrapItems", summary = "Scrap items", description = "This is final.")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response scrap(ScrapRequest request) {
-        return Answers.recorded(assembling.scrap(request.codes(), request.reason().orElse(""), request.where()));
+        return Answers.recorded(
+                assembling.scrap(request.codes(), request.reason().orElse(""), request.where()));
     }
 
     @POST
@@ -113,9 +174,18 @@ public class AssembliesResource {
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response count(PieceCountRequest request) {
         AssemblyRecorder.Flow flow = request.pieces();
-        return Answers.recorded(request.lot().isPresent()
-                ? assembling.count(Requests.organisation(Requests.text(request.brand(), "brand")), request.lot().get(), flow, request.where())
-                : assembling.count(Requests.text(request.product(), "product"), Requests.text(request.label(), "label"), flow, request.where()));
+        return Answers.recorded(
+                request.lot().isPresent()
+                        ? assembling.count(
+                                Requests.organisation(Requests.text(request.brand(), "brand")),
+                                request.lot().get(),
+                                flow,
+                                request.where())
+                        : assembling.count(
+                                Requests.text(request.product(), "product"),
+                                Requests.text(request.label(), "label"),
+                                flow,
+                                request.where()));
     }
 
     @GET
@@ -123,7 +193,9 @@ public class AssembliesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listCountedPieces", summary = "List the counted pieces in stock, by lot")
     public List<PieceBalance> stock() {
-        return assembling.stock().stream().map(one -> new PieceBalance(one.lot(), one.label(), one.productId(), one.quantity())).toList();
+        return assembling.stock().stream()
+                .map(one -> new PieceBalance(one.lot(), one.label(), one.productId(), one.quantity()))
+                .toList();
     }
 
     @GET
@@ -142,8 +214,12 @@ public class AssembliesResource {
     @APIResponseSchema(value = BillAnswer.class, responseCode = "201")
     public Response design(@PathParam("product") String product, BillRequest request) {
         return switch (designing.save(product, request.billLines())) {
-            case DesigningProducts.Saved saved -> Response.status(Response.Status.CREATED).entity(BillAnswer.of(saved.bill())).build();
-            case DesigningProducts.NotSaved not -> Answers.refused("NOT_SAVED", "Nothing was saved", List.of(Answers.Fault.of(product, not.code())));
+            case DesigningProducts.Saved saved ->
+                Response.status(Response.Status.CREATED)
+                        .entity(BillAnswer.of(saved.bill()))
+                        .build();
+            case DesigningProducts.NotSaved not ->
+                Answers.refused("NOT_SAVED", "Nothing was saved", List.of(Answers.Fault.of(product, not.code())));
         };
     }
 }

@@ -1,13 +1,14 @@
 package com.jitrace.app.web.rest.assembly;
 
-import java.util.Optional;
-import com.jitrace.app.supply.assembly.Bill;
-import jakarta.validation.constraints.Max;
-import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.web.rest.Requests;
+import jakarta.validation.constraints.Max;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 /** The fields with which a request names an item and what goes into it or comes out of it. */
 public interface AssemblyFields {
     @Schema(description = "The item's code")
@@ -19,7 +20,12 @@ public interface AssemblyFields {
     @Schema(description = "Pieces without codes")
     Optional<List<CountedPieces>> counted();
 
-    record CountedPieces(@Schema(description = "Its id or, for an own lot, its label") String lot, @Max(value = Bill.QUANTITY_MAX, message = "at most {value}") long quantity) {
+    record CountedPieces(
+            @Schema(description = "Its id or, for an own lot, its label")
+            String lot,
+
+            @Max(value = Bill.QUANTITY_MAX, message = "at most {value}")
+            long quantity) {
         private AssemblyRecorder.Amount amount() {
             if (quantity == 0 || lot.isBlank()) {
                 throw Requests.refuse("COUNTED", "Counted pieces have a lot and a quantity from 1.");
@@ -29,6 +35,9 @@ public interface AssemblyFields {
     }
 
     default AssemblingItems.Scanned scanned() {
-        return new AssemblingItems.Scanned(item(), parts().orElse(List.of()), counted().orElse(List.of()).stream().map(CountedPieces::amount).toList());
+        return new AssemblingItems.Scanned(
+                item(),
+                parts().orElse(List.of()),
+                counted().orElse(List.of()).stream().map(CountedPieces::amount).toList());
     }
 }

@@ -1,36 +1,70 @@
 package com.jitrace.app.web.rest.assembly;
 
-import java.util.Locale;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import java.util.List;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.Requests;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
-import jakarta.validation.Valid;
 import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
 import com.jitrace.chain.entry.Stock;
+import jakarta.validation.Valid;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 /** The bodies of what is recorded at an assembly bench. Each can name its place. */
 public sealed interface BenchRequest extends PlaceFields, HasAlternatives {
-    record AssemblyRequest(String item, Optional<List<String>> parts, Optional<List<@Valid CountedPieces>> counted, @Schema(description = "False if more parts follow; otherwise missing parts are a fault") Optional<Boolean> whole, Optional<String> region, Optional<String> city) implements BenchRequest, AssemblyFields {}
+    record AssemblyRequest(
+            String item,
+            Optional<List<String>> parts,
+            Optional<List<@Valid CountedPieces>> counted,
 
-    record PartRemovalRequest(String item, Optional<List<String>> parts, Optional<List<@Valid CountedPieces>> counted, Optional<String> region, Optional<String> city) implements BenchRequest, AssemblyFields {}
+            @Schema(description = "False if more parts follow; otherwise missing parts are a fault")
+            Optional<Boolean> whole,
 
-    record ScrapRequest(List<String> codes, Optional<String> reason, Optional<String> region, Optional<String> city) implements BenchRequest {}
+            Optional<String> region,
+            Optional<String> city)
+            implements BenchRequest, AssemblyFields {}
+
+    record PartRemovalRequest(
+            String item,
+            Optional<List<String>> parts,
+            Optional<List<@Valid CountedPieces>> counted,
+            Optional<String> region,
+            Optional<String> city)
+            implements BenchRequest, AssemblyFields {}
+
+    record ScrapRequest(List<String> codes, Optional<String> reason, Optional<String> region, Optional<String> city)
+            implements BenchRequest {}
 
     @Schema(description = "Names the lot by product and label, or by brand and lot")
     record PieceCountRequest(
-            @Schema(enumeration = {"IN", "OUT", "OVER"}, description = "The pieces come in, go out, or are handed over") String flow,
+            @Schema(
+                    enumeration = {"IN", "OUT", "OVER"},
+                    description = "The pieces come in, go out, or are handed over")
+            String flow,
+
             long quantity,
-            @Schema(description = "With OVER: the party that gets them") Optional<String> to,
+
+            @Schema(description = "With OVER: the party that gets them")
+            Optional<String> to,
+
             Optional<String> product,
-            @Schema(description = "The label of an own lot of the product") Optional<String> label,
-            @Schema(description = "The organisation that the lot belongs to") Optional<String> brand,
-            @Schema(description = "The lot's id on the chain") Optional<String> lot,
-            Optional<String> region, Optional<String> city) implements BenchRequest {
+
+            @Schema(description = "The label of an own lot of the product")
+            Optional<String> label,
+
+            @Schema(description = "The organisation that the lot belongs to")
+            Optional<String> brand,
+
+            @Schema(description = "The lot's id on the chain")
+            Optional<String> lot,
+
+            Optional<String> region,
+            Optional<String> city)
+            implements BenchRequest {
         @Override
         public Set<String> unused(Set<String> sent) {
             Set<String> unused = new HashSet<>(BenchRequest.super.unused(sent));

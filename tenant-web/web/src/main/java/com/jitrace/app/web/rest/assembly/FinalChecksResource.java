@@ -1,25 +1,26 @@
 package com.jitrace.app.web.rest.assembly;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.text.Texts;
-import jakarta.ws.rs.Consumes;
-import java.util.Optional;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.Answers;
-import jakarta.inject.Inject;
 import com.jitrace.app.organisation.account.Allowed;
-import jakarta.ws.rs.core.Response;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Produces;
-import com.jitrace.app.supply.assembly.CheckingItems;
-import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
-import org.eclipse.microprofile.openapi.annotations.Operation;
+import com.jitrace.app.supply.assembly.CheckingItems;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+
 /** The final check of built items. */
 @Path("final-checks")
 @Produces("application/json")
@@ -27,19 +28,32 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class FinalChecksResource {
-    public record FinalCheckRequest(@Schema(description = "The items that passed, 1 to 10,000") List<String> codes, @Schema(description = "A remark of up to 300 characters") Optional<String> words) {}
+    public record FinalCheckRequest(
+            @Schema(description = "The items that passed, 1 to 10,000")
+            List<String> codes,
+
+            @Schema(description = "A remark of up to 300 characters")
+            Optional<String> words) {}
 
     @Inject
     private CheckingItems checking;
 
     @POST
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "recordFinalCheck", summary = "Record the final check of built items", description = "For all of them or none. Only then can they be shipped or sold.")
+    @Operation(
+            operationId = "recordFinalCheck",
+            summary = "Record the final check of built items",
+            description = "For all of them or none. Only then can they be shipped or sold.")
     @APIResponse(responseCode = "204", description = "The items may leave")
     public Response check(FinalCheckRequest request) {
-        List<Answers.Fault> faults = checking.release(request.codes(), request.words().orElse("")).stream()
-                .map(refusal -> new Answers.Fault(refusal.subject(), refusal.code(), refusal.sentence(Texts.in(Language.ENGLISH))))
+        List<Answers.Fault> faults = checking
+                .release(request.codes(), request.words().orElse(""))
+                .stream()
+                .map(refusal -> new Answers.Fault(
+                        refusal.subject(), refusal.code(), refusal.sentence(Texts.in(Language.ENGLISH))))
                 .toList();
-        return faults.isEmpty() ? Response.noContent().build() : Answers.refused("NOT_CHECKED", "Nothing was recorded", faults);
+        return faults.isEmpty()
+                ? Response.noContent().build()
+                : Answers.refused("NOT_CHECKED", "Nothing was recorded", faults);
     }
 }

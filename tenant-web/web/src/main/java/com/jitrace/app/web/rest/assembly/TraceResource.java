@@ -1,17 +1,12 @@
 package com.jitrace.app.web.rest.assembly;
 
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.dossier.MakingDossiers;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -20,6 +15,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Traces what is built into what. */
@@ -28,11 +28,23 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class TraceResource {
-    private static final String GOODS = "An item (its code, link or name like 7F3KQ/12), a batch (7F3KQ) or a lot (its label or id)";
+    private static final String GOODS =
+            "An item (its code, link or name like 7F3KQ/12), a batch (7F3KQ) or a lot (its label or id)";
 
-    public record TraceAnswer(String of, @Schema(description = "At most 200 stops on 10 levels") List<TraceStop> nodes, @Schema(description = "Stops were left out; a trace from one of the last stops continues") boolean more, @Schema(description = "Something follows after the deepest level") boolean deeper) {
+    public record TraceAnswer(
+            String of,
+
+            @Schema(description = "At most 200 stops on 10 levels")
+            List<TraceStop> nodes,
+
+            @Schema(description = "Stops were left out; a trace from one of the last stops continues")
+            boolean more,
+
+            @Schema(description = "Something follows after the deepest level")
+            boolean deeper) {
         static TraceAnswer of(Trace trace) {
-            return new TraceAnswer(trace.title(), trace.nodes().stream().map(TraceStop::of).toList(), trace.more(), trace.deeper());
+            return new TraceAnswer(
+                    trace.title(), trace.nodes().stream().map(TraceStop::of).toList(), trace.more(), trace.deeper());
         }
     }
 
@@ -66,9 +78,16 @@ public class TraceResource {
     @GET
     @Path("pack")
     @Produces({"application/zip", "application/json"})
-    @Operation(operationId = "downloadDossier", summary = "Download the dossier of an item", description = "A ZIP file that chain.jar verify can check.")
+    @Operation(
+            operationId = "downloadDossier",
+            summary = "Download the dossier of an item",
+            description = "A ZIP file that chain.jar verify can check.")
     @APIResponse(responseCode = "200", description = "The dossier", content = @Content(mediaType = "application/zip"))
-    public Response pack(@QueryParam("of") @Parameter(required = true, description = "An item: its code, link or name like 7F3KQ/12") @Nullable String of) {
+    public Response pack(
+            @QueryParam("of")
+                    @Parameter(required = true, description = "An item: its code, link or name like 7F3KQ/12")
+                    @Nullable
+                    String of) {
         MakingDossiers.Outcome outcome = packs.read(named(of));
         if (outcome instanceof MakingDossiers.Made made) {
             return Response.ok(made.zip().content(), "application/zip")

@@ -1,26 +1,22 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.List;
-import jakarta.json.bind.annotation.JsonbProperty;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.goods.media.kind.Fault;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -29,6 +25,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Documents and videos of the signed-in brand's products. */
 @Path("media")
@@ -44,9 +44,19 @@ public class MediaResource {
 
     public record MediaLibrary(long bytes, long bytesMax, List<LibraryFile> files) {}
 
-    public record LibraryFile(String sha256, String mediaType, long bytes, @Schema(description = "Milliseconds since 1970") long addedAt, @JsonbProperty("public") boolean published) {}
+    public record LibraryFile(
+            String sha256,
+            String mediaType,
+            long bytes,
+            @Schema(description = "Milliseconds since 1970") long addedAt,
+            @JsonbProperty("public") boolean published) {}
 
-    public record StoredFile(@Schema(description = "By this, other requests refer to the file") String sha256, String mediaType, long bytes) {}
+    public record StoredFile(
+            @Schema(description = "By this, other requests refer to the file")
+            String sha256,
+
+            String mediaType,
+            long bytes) {}
 
     @Inject
     private TakingFiles taking;
@@ -59,19 +69,30 @@ public class MediaResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    @Operation(operationId = "listMedia", summary = "List documents and videos", description = "Newest first, with the used and the available space.")
+    @Operation(
+            operationId = "listMedia",
+            summary = "List documents and videos",
+            description = "Newest first, with the used and the available space.")
     public MediaLibrary all() {
         OrganisationId brand = user.required().organisation();
-        return new MediaLibrary(files.bytes(brand), TakingFiles.SPACE_BYTES_MAX, files.all(brand).stream()
-                .map(file -> new LibraryFile(file.hash(), file.kind().mediaType(), file.bytes(), file.addedAt(), file.isPublic()))
-                .toList());
+        return new MediaLibrary(
+                files.bytes(brand),
+                TakingFiles.SPACE_BYTES_MAX,
+                files.all(brand).stream()
+                        .map(file -> new LibraryFile(
+                                file.hash(), file.kind().mediaType(), file.bytes(), file.addedAt(), file.isPublic()))
+                        .toList());
     }
 
     @POST
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 50)
-    @Operation(operationId = "uploadMedia", summary = "Upload a document or video", description = "A PDF of up to 10 MB, or an MP4 or WebM of up to 50 MB. The bytes decide about the kind, not the Content-Type.")
+    @Operation(
+            operationId = "uploadMedia",
+            summary = "Upload a document or video",
+            description =
+                    "A PDF of up to 10 MB, or an MP4 or WebM of up to 50 MB. The bytes decide about the kind, not the Content-Type.")
     @APIResponseSchema(value = StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
         return answer(taking.take(upload));
@@ -80,9 +101,10 @@ public class MediaResource {
     /** 201 with {@link StoredFile}, or the problem. */
     public static Response answer(TakingFiles.Taking outcome) {
         return switch (outcome) {
-            case TakingFiles.Taken taken -> Response.status(Response.Status.CREATED)
-                    .entity(new StoredFile(taken.hash(), taken.kind().mediaType(), taken.bytes()))
-                    .build();
+            case TakingFiles.Taken taken ->
+                Response.status(Response.Status.CREATED)
+                        .entity(new StoredFile(taken.hash(), taken.kind().mediaType(), taken.bytes()))
+                        .build();
             case TakingFiles.NotTaken why -> refused(why);
         };
     }

@@ -1,16 +1,13 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -19,6 +16,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Pictures of the signed-in brand's products. */
 @Path("pictures")
@@ -28,7 +28,9 @@ import jakarta.ws.rs.core.Response;
 public class PicturesResource {
     private static final int UNSUPPORTED = 415;
 
-    public record StoredPicture(@Schema(description = "The SHA-256 by which a product refers to it") String picture) {}
+    public record StoredPicture(
+            @Schema(description = "The SHA-256 by which a product refers to it")
+            String picture) {}
 
     @Inject
     private Pictures pictures;
@@ -37,7 +39,10 @@ public class PicturesResource {
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
-    @Operation(operationId = "uploadPicture", summary = "Upload a picture", description = "JPEG, PNG or WebP of up to 8 MB. The bytes decide about the format, not the Content-Type.")
+    @Operation(
+            operationId = "uploadPicture",
+            summary = "Upload a picture",
+            description = "JPEG, PNG or WebP of up to 8 MB. The bytes decide about the format, not the Content-Type.")
     @APIResponseSchema(value = StoredPicture.class, responseCode = "201")
     public Response take(byte[] upload) {
         if (pictures.take(upload) instanceof Pictures.Taken taken) {

@@ -1,16 +1,33 @@
 package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.catalogue.ProductData;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Map;
+import com.jitrace.app.web.rest.Answers;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-public record ProductAnswer(String id, String gtin, @Schema(description = "The hash of these data, as the chain has it") String sheetHash, String name, String description,
-        @Schema(description = "By pack.attribute") Map<String, String> attributes, @Schema(description = "The SHA-256 of each") List<String> pictures, @Schema(description = "What a consumer can inspect on the item") List<String> signs,
-        List<ProductVendor> vendors, List<ProductLink> links, List<ProductMedia> media, Optional<List<ProductTranslation>> translations) {
+
+public record ProductAnswer(
+        String id,
+        String gtin,
+
+        @Schema(description = "The hash of these data, as the chain has it")
+        String sheetHash,
+
+        String name,
+        String description,
+        @Schema(description = "By pack.attribute") Map<String, String> attributes,
+        @Schema(description = "The SHA-256 of each") List<String> pictures,
+
+        @Schema(description = "What a consumer can inspect on the item")
+        List<String> signs,
+
+        List<ProductVendor> vendors,
+        List<ProductLink> links,
+        List<ProductMedia> media,
+        Optional<List<ProductTranslation>> translations) {
     public record ProductVendor(String name, String region, String city, String link) {}
 
     public record ProductMedia(String sha256, String mediaType, long bytes, String title, String language) {}
@@ -19,12 +36,32 @@ public record ProductAnswer(String id, String gtin, @Schema(description = "The h
 
     static ProductAnswer of(Product product) {
         ProductData sheet = product.sheet();
-        return new ProductAnswer(product.id(), product.gtin(), product.sheetHash(), sheet.name(), sheet.description(), new TreeMap<>(sheet.attributes()), sheet.pictures(), sheet.signs(),
-                sheet.vendors().stream().map(one -> new ProductVendor(one.name(), one.region(), one.city(), one.link())).toList(),
-                sheet.links().stream().map(one -> new ProductLink(one.type(), one.language(), one.title(), one.address())).toList(),
-                sheet.media().stream().map(one -> new ProductMedia(one.sha256(), one.mediaType(), one.bytes(), one.title(), one.language())).toList(),
-                Answers.unlessEmpty(new TreeMap<>(sheet.translations()).entrySet().stream()
-                        .map(one -> new ProductTranslation(one.getKey(), one.getValue().name(), one.getValue().description(), one.getValue().signs()))
-                        .toList()));
+        return new ProductAnswer(
+                product.id(),
+                product.gtin(),
+                product.sheetHash(),
+                sheet.name(),
+                sheet.description(),
+                new TreeMap<>(sheet.attributes()),
+                sheet.pictures(),
+                sheet.signs(),
+                sheet.vendors().stream()
+                        .map(one -> new ProductVendor(one.name(), one.region(), one.city(), one.link()))
+                        .toList(),
+                sheet.links().stream()
+                        .map(one -> new ProductLink(one.type(), one.language(), one.title(), one.address()))
+                        .toList(),
+                sheet.media().stream()
+                        .map(one -> new ProductMedia(
+                                one.sha256(), one.mediaType(), one.bytes(), one.title(), one.language()))
+                        .toList(),
+                Answers.unlessEmpty(new TreeMap<>(sheet.translations())
+                        .entrySet().stream()
+                                .map(one -> new ProductTranslation(
+                                        one.getKey(),
+                                        one.getValue().name(),
+                                        one.getValue().description(),
+                                        one.getValue().signs()))
+                                .toList()));
     }
 }

@@ -1,34 +1,27 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import com.jitrace.app.web.rest.SentFields;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import jakarta.servlet.http.HttpServletRequest;
-import com.jitrace.app.web.rest.Note;
-import com.jitrace.app.goods.catalogue.ProductForm;
-import java.util.Optional;
-import jakarta.ws.rs.BeanParam;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Packs;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.RowProblem;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Note;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.SentFields;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -43,6 +36,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
 
 /** Products of the signed-in brand. */
@@ -51,9 +51,20 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ProductsResource {
-    public record ProductsTaken(Optional<List<Long>> submissions, @Schema(description = "0 if nothing has changed, otherwise left out") Optional<Integer> products, Optional<List<Note>> notes) {}
+    public record ProductsTaken(
+            Optional<List<Long>> submissions,
 
-    public record ProductVersionAnswer(int version, String sheetHash, String writtenBy, @Schema(description = "Milliseconds since 1970") long writtenAt, long submission) {}
+            @Schema(description = "0 if nothing has changed, otherwise left out")
+            Optional<Integer> products,
+
+            Optional<List<Note>> notes) {}
+
+    public record ProductVersionAnswer(
+            int version,
+            String sheetHash,
+            String writtenBy,
+            @Schema(description = "Milliseconds since 1970") long writtenAt,
+            long submission) {}
 
     @Inject
     private Catalogue catalogue;
@@ -71,12 +82,17 @@ public class ProductsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listProducts", summary = "List products", description = "By name, up to 2,000 rows.")
     @APIResponseSchema(value = ProductAnswer[].class, responseCode = "200")
-    public Response all(@Parameter(description = "Only the product with this GTIN") @QueryParam("gtin") @Nullable String gtin, @BeanParam Slice slice) {
+    public Response all(
+            @Parameter(description = "Only the product with this GTIN") @QueryParam("gtin") @Nullable String gtin,
+            @BeanParam Slice slice) {
         OrganisationId brand = user.required().organisation();
-        List<Product> some = slice.read(Catalogue.ROWS_MAX, first -> gtin == null
-                ? catalogue.from(brand, first)
-                : catalogue.withGtin(brand, gtin).stream().skip(first).toList());
-        return slice.answer(Catalogue.ROWS_MAX, some.stream().map(ProductAnswer::of).toList(), some.size());
+        List<Product> some = slice.read(
+                Catalogue.ROWS_MAX,
+                first -> gtin == null
+                        ? catalogue.from(brand, first)
+                        : catalogue.withGtin(brand, gtin).stream().skip(first).toList());
+        return slice.answer(
+                Catalogue.ROWS_MAX, some.stream().map(ProductAnswer::of).toList(), some.size());
     }
 
     @GET
@@ -84,7 +100,10 @@ public class ProductsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getProduct", summary = "Get a product")
     public ProductAnswer one(@PathParam("id") String id) {
-        return catalogue.find(user.required().organisation(), id).map(ProductAnswer::of).orElseThrow(Requests::notFound);
+        return catalogue
+                .find(user.required().organisation(), id)
+                .map(ProductAnswer::of)
+                .orElseThrow(Requests::notFound);
     }
 
     /** OpenAPI has one operation for a path and a verb, so {@link #write} describes this one too. */
@@ -94,42 +113,65 @@ public class ProductsResource {
     @BodyLimit(mebibytes = 10)
     @Operation(hidden = true)
     public Response take(@Context HttpHeaders headers, byte[] file) {
-        Charset named = Charset.forName(headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
-        DescribingProducts.Import outcome = named.equals(StandardCharsets.UTF_8) ? describing.take(file) : describing.take(new String(file, named));
+        Charset named = Charset.forName(
+                headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
+        DescribingProducts.Import outcome =
+                named.equals(StandardCharsets.UTF_8) ? describing.take(file) : describing.take(new String(file, named));
         return answer(outcome, "CATALOGUE");
     }
 
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
-    @Operation(operationId = "writeProduct", summary = "Write a product, or import a catalogue", description = "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description and one for each attribute.")
+    @Operation(
+            operationId = "writeProduct",
+            summary = "Write a product, or import a catalogue",
+            description =
+                    "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description and one for each attribute.")
     @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
-    @APIResponse(responseCode = "200", description = "Nothing has changed", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "Nothing has changed",
+            content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
     public Response write(ProductRequest product, @Context HttpServletRequest request) {
-        ProductForm form = product.over(describing.published(product.gtin()), SentFields.of(request).nulls());
+        ProductForm form = product.over(
+                describing.published(product.gtin()), SentFields.of(request).nulls());
         return answer(describing.take(form, product.translationsByLanguage()), "SHEET");
     }
 
     @GET
     @Path("{id}/versions")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    @Operation(operationId = "listProductVersions", summary = "List a product's versions", description = "Newest first.")
+    @Operation(
+            operationId = "listProductVersions",
+            summary = "List a product's versions",
+            description = "Newest first.")
     public List<ProductVersionAnswer> versions(@PathParam("id") String id) {
         if (catalogue.find(user.required().organisation(), id).isEmpty()) {
             throw Requests.notFound();
         }
         return describing.versions(id).stream()
-                .map(one -> new ProductVersionAnswer(one.version(), one.sheetHash(), one.writtenBy(), one.writtenAt(), one.outboxId()))
+                .map(one -> new ProductVersionAnswer(
+                        one.version(), one.sheetHash(), one.writtenBy(), one.writtenAt(), one.outboxId()))
                 .toList();
     }
 
     private Response answer(DescribingProducts.Import outcome, String code) {
         return switch (outcome) {
-            case DescribingProducts.Described same when same.outboxId() == 0 ->
-                Response.ok(new ProductsTaken(Optional.empty(), Optional.of(0), Note.of(same.notes()))).build();
+            case DescribingProducts.Described same
+            when same.outboxId() == 0 ->
+                Response.ok(new ProductsTaken(Optional.empty(), Optional.of(0), Note.of(same.notes())))
+                        .build();
             case DescribingProducts.Described changed ->
-                Answers.accepted(new ProductsTaken(Optional.of(List.of(changed.outboxId())), Optional.empty(), Note.of(changed.notes())), changed.outboxId());
-            case DescribingProducts.Faulty faulty -> Answers.refused(code, "Nothing was taken over", faulty.problems().stream().map(this::fault).toList());
+                Answers.accepted(
+                        new ProductsTaken(
+                                Optional.of(List.of(changed.outboxId())), Optional.empty(), Note.of(changed.notes())),
+                        changed.outboxId());
+            case DescribingProducts.Faulty faulty ->
+                Answers.refused(
+                        code,
+                        "Nothing was taken over",
+                        faulty.problems().stream().map(this::fault).toList());
         };
     }
 
@@ -138,6 +180,7 @@ public class ProductsResource {
         String where = row + problem.column() + ": " + problem.value();
         return packs.advice(problem, Locale.ENGLISH)
                 .map(advice -> new Answers.Fault(where, problem.code(), advice))
-                .orElseGet(() -> Answers.Fault.of(where, problem.code(), problem.arguments().toArray()));
+                .orElseGet(() -> Answers.Fault.of(
+                        where, problem.code(), problem.arguments().toArray()));
     }
 }

@@ -1,27 +1,22 @@
 package com.jitrace.app.web.rest.code;
 
-import com.jitrace.app.web.rest.Submitted;
-import java.util.Optional;
-import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.BeanParam;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -31,6 +26,11 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Batches of codes of the signed-in brand. */
 @Path("batches")
@@ -38,22 +38,55 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class BatchesResource {
-    public record BatchAnswer(String ref, String product, String gtin, int count, String licence, @Schema(description = "The commitment to its codes") String root, @Schema(description = "Milliseconds since 1970") long orderedAt,
-            CodeBatch.State state, String job, @Schema(description = "0 until the job has sent the batch to the chain") long submission) {
+    public record BatchAnswer(
+            String ref,
+            String product,
+            String gtin,
+            int count,
+            String licence,
+
+            @Schema(description = "The commitment to its codes")
+            String root,
+
+            @Schema(description = "Milliseconds since 1970") long orderedAt,
+            CodeBatch.State state,
+            String job,
+
+            @Schema(description = "0 until the job has sent the batch to the chain")
+            long submission) {
         static BatchAnswer of(CodeBatch batch) {
-            return new BatchAnswer(batch.ref(), batch.productId(), batch.gtin().value(), batch.count(), batch.licenceId(), batch.root(), batch.orderedAt(), batch.state(), batch.jobId(), batch.outboxId());
+            return new BatchAnswer(
+                    batch.ref(),
+                    batch.productId(),
+                    batch.gtin().value(),
+                    batch.count(),
+                    batch.licenceId(),
+                    batch.root(),
+                    batch.orderedAt(),
+                    batch.state(),
+                    batch.jobId(),
+                    batch.outboxId());
         }
     }
 
-    public record CodeOrderRequest(@Schema(description = "The product's id") String product, int count) {}
+    public record CodeOrderRequest(
+            @Schema(description = "The product's id") String product, int count) {}
 
     public record CodeOrderAnswer(String batch, String job) {}
 
     public record ExportRequest(
-            @Schema(enumeration = {"print", "csv", "svg", "pdf", "zpl"}, description = "print is the list for a printer, csv the same with the hidden codes, the others are finished labels") String format,
-            @Schema(description = "Without it, all codes") Optional<Integer> first, Optional<Integer> last) {}
+            @Schema(
+                    enumeration = {"print", "csv", "svg", "pdf", "zpl"},
+                    description =
+                            "print is the list for a printer, csv the same with the hidden codes, the others are finished labels")
+            String format,
 
-    public record ExportAsked(@Schema(description = "An administrator decides about it at /approvals") String approval) {}
+            @Schema(description = "Without it, all codes") Optional<Integer> first,
+            Optional<Integer> last) {}
+
+    public record ExportAsked(
+            @Schema(description = "An administrator decides about it at /approvals")
+            String approval) {}
 
     public record CancellationRequest(int first, int last) {}
 
@@ -70,15 +103,22 @@ public class BatchesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listBatches", summary = "List batches", description = "Newest first, up to 500 rows.")
     @APIResponseSchema(value = BatchAnswer[].class, responseCode = "200")
-    public Response all(@Parameter(description = "Only those of the product with this id") @QueryParam("product") @DefaultValue("") String product, @BeanParam Slice slice) {
+    public Response all(
+            @Parameter(description = "Only those of the product with this id") @QueryParam("product") @DefaultValue("")
+                    String product,
+            @BeanParam Slice slice) {
         List<CodeBatch> some = slice.read(OrderingCodes.ROWS_MAX, offset -> ordering.ofProduct(product, offset));
-        return slice.answer(OrderingCodes.ROWS_MAX, some.stream().map(BatchAnswer::of).toList(), some.size());
+        return slice.answer(
+                OrderingCodes.ROWS_MAX, some.stream().map(BatchAnswer::of).toList(), some.size());
     }
 
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "orderCodes", summary = "Order codes", description = "A job makes the codes and sends their commitment to the chain.")
+    @Operation(
+            operationId = "orderCodes",
+            summary = "Order codes",
+            description = "A job makes the codes and sends their commitment to the chain.")
     @APIResponseSchema(value = CodeOrderAnswer.class, responseCode = "202")
     public Response order(CodeOrderRequest request) {
         return switch (ordering.order(request.product(), request.count())) {
@@ -86,7 +126,11 @@ public class BatchesResource {
                 Response.accepted(new CodeOrderAnswer(ordered.ref(), ordered.job()))
                         .location(URI.create("/api/v1/batches/" + ordered.ref()))
                         .build();
-            case OrderingCodes.NotOrdered not -> Answers.refused("NOT_ORDERED", "No codes were ordered", List.of(Answers.Fault.of("", not.code(), not.argument())));
+            case OrderingCodes.NotOrdered not ->
+                Answers.refused(
+                        "NOT_ORDERED",
+                        "No codes were ordered",
+                        List.of(Answers.Fault.of("", not.code(), not.argument())));
         };
     }
 
@@ -102,7 +146,10 @@ public class BatchesResource {
     @Path("{ref}/exports")
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "askForCodes", summary = "Ask for a batch's codes or labels", description = "Another person must approve it.")
+    @Operation(
+            operationId = "askForCodes",
+            summary = "Ask for a batch's codes or labels",
+            description = "Another person must approve it.")
     @APIResponseSchema(value = ExportAsked.class, responseCode = "202")
     public Response export(@PathParam("ref") String ref, ExportRequest request) {
         ExportingCodes.Asking asking = request.first()
@@ -111,9 +158,11 @@ public class BatchesResource {
         return switch (asking) {
             case ExportingCodes.Asked asked ->
                 Response.accepted(new ExportAsked(asked.request().id()))
-                        .location(URI.create("/api/v1/approvals/" + asked.request().id()))
+                        .location(URI.create(
+                                "/api/v1/approvals/" + asked.request().id()))
                         .build();
-            case ExportingCodes.NotAsked not -> refused("NOT_ASKED", "Nothing was asked for", ref, not.code(), not.argument());
+            case ExportingCodes.NotAsked not ->
+                refused("NOT_ASKED", "Nothing was asked for", ref, not.code(), not.argument());
         };
     }
 
@@ -122,12 +171,16 @@ public class BatchesResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "cancelCodes", summary = "Cancel codes that were never released", description = "This cannot be undone.")
+    @Operation(
+            operationId = "cancelCodes",
+            summary = "Cancel codes that were never released",
+            description = "This cannot be undone.")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response cancel(@PathParam("ref") String ref, CancellationRequest request) {
         return switch (cancelling.cancel(ref, request.first(), request.last())) {
             case CancellingCodes.Waiting waiting -> Answers.waiting(waiting.outboxId());
-            case CancellingCodes.NotCancelled not -> refused("NOT_CANCELLED", "No code was cancelled", ref, not.code(), not.argument());
+            case CancellingCodes.NotCancelled not ->
+                refused("NOT_CANCELLED", "No code was cancelled", ref, not.code(), not.argument());
         };
     }
 

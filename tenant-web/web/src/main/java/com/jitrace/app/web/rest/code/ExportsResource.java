@@ -1,21 +1,15 @@
 package com.jitrace.app.web.rest.code;
 
-import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.work.JobAnswer;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.goods.code.FetchingCodeExports;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.Downloads;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.work.JobAnswer;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -28,6 +22,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Exported codes of the signed-in brand. They are requested at a batch, approved at /approvals, and downloaded here. */
 @Path("exports")
@@ -35,9 +35,18 @@ import java.net.URI;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ExportsResource {
-    public record CodeDownload(String batch, String file, String job, int rows, String sha256, String by, @Schema(description = "Milliseconds since 1970") long at) {}
+    public record CodeDownload(
+            String batch,
+            String file,
+            String job,
+            int rows,
+            String sha256,
+            String by,
+            @Schema(description = "Milliseconds since 1970") long at) {}
 
-    public record ExportLink(String href, @Schema(description = "Milliseconds since 1970") long expiresAt) {}
+    public record ExportLink(
+            String href,
+            @Schema(description = "Milliseconds since 1970") long expiresAt) {}
 
     @Inject
     private FetchingCodeExports fetching;
@@ -55,22 +64,37 @@ public class ExportsResource {
     @Operation(operationId = "listDownloads", summary = "List who fetched which codes")
     public List<CodeDownload> downloads() {
         return fetching.downloads().stream()
-                .map(one -> new CodeDownload(one.ref(), one.fileName(), one.jobId(), one.rowsGiven(), one.sha256(), one.accountName(), one.at()))
+                .map(one -> new CodeDownload(
+                        one.ref(),
+                        one.fileName(),
+                        one.jobId(),
+                        one.rowsGiven(),
+                        one.sha256(),
+                        one.accountName(),
+                        one.at()))
                 .toList();
     }
 
     @POST
     @Path("{job}/links")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "createExportLink", summary = "Make a link to an export", description = "It works once, and for half an hour.")
+    @Operation(
+            operationId = "createExportLink",
+            summary = "Make a link to an export",
+            description = "It works once, and for half an hour.")
     @APIResponseSchema(value = ExportLink.class, responseCode = "201")
     public Response link(@PathParam("job") String job) {
         FetchingCodeExports.Linking outcome = fetching.link(job);
         if (outcome instanceof FetchingCodeExports.Linked linked) {
             String href = "/api/v1/exports/links/" + linked.token();
-            return Response.created(URI.create(href)).entity(new ExportLink(href, linked.expiresAt())).build();
+            return Response.created(URI.create(href))
+                    .entity(new ExportLink(href, linked.expiresAt()))
+                    .build();
         } else if (outcome instanceof FetchingCodeExports.TooMany) {
-            return RestProblems.response(new Problem(409, "TOO_MANY_LINKS", "No more links",
+            return RestProblems.response(new Problem(
+                    409,
+                    "TOO_MANY_LINKS",
+                    "No more links",
                     "An export has " + FetchingCodeExports.LINKS_MAX + " links. Ask for the codes again."));
         }
         throw Requests.notFound();
@@ -80,7 +104,10 @@ public class ExportsResource {
     @Path("links/{token}")
     @Produces("*/*")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "downloadExport", summary = "Download an export", description = "The link then stops working. For an invalid link, the answer does not tell the cause.")
+    @Operation(
+            operationId = "downloadExport",
+            summary = "Download an export",
+            description = "The link then stops working. For an invalid link, the answer does not tell the cause.")
     @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "*/*"))
     public Response fetch(@PathParam("token") String token, @Context Request request) {
         if (!request.getMethod().equals(HttpMethod.GET)) {

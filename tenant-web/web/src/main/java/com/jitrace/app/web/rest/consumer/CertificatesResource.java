@@ -27,7 +27,9 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Produces("application/json")
 @RequestScoped
 public class CertificatesResource {
-    public record CertificateCheck(@Schema(description = "Of the certificate's file, in hex") String sha256) {}
+    public record CertificateCheck(
+            @Schema(description = "Of the certificate's file, in hex")
+            String sha256) {}
 
     @Inject
     private CertifyingOwners certifying;
@@ -50,10 +52,22 @@ public class CertificatesResource {
     @GET
     @Produces({"application/json", "application/ld+json", "application/vc"})
     @Path("status/{ref}/{purpose}/{list}")
-    @Operation(operationId = "getStatusList", summary = "Get a status list of credentials", description = "Each credential names the addresses of its lists.")
-    @APIResponse(responseCode = "200", description = "A W3C Bitstring Status List", content = {@Content(mediaType = "application/json"), @Content(mediaType = "application/ld+json"), @Content(mediaType = "application/vc")})
+    @Operation(
+            operationId = "getStatusList",
+            summary = "Get a status list of credentials",
+            description = "Each credential names the addresses of its lists.")
+    @APIResponse(
+            responseCode = "200",
+            description = "A W3C Bitstring Status List",
+            content = {
+                @Content(mediaType = "application/json"),
+                @Content(mediaType = "application/ld+json"),
+                @Content(mediaType = "application/vc")
+            })
     public byte[] status(
-            @PathParam("ref") @Parameter(description = "The batch") String ref, @PathParam("purpose") @Parameter(description = "revocation or suspension") String purpose, @PathParam("list") int list) {
+            @PathParam("ref") @Parameter(description = "The batch") String ref,
+            @PathParam("purpose") @Parameter(description = "revocation or suspension") String purpose,
+            @PathParam("list") int list) {
         return lists.list(ref, purpose, list).orElseThrow(Requests::notFound);
     }
 }

@@ -25,23 +25,35 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 public class CitiesResource {
     private static final int NAME_CHARACTERS_MAX = 80;
 
-    public record NamedPlace(@Schema(description = "Empty for a whole region") String city, @Schema(description = "ISO 3166-2") String region, @Schema(description = "City and region, to be shown") String name) {
+    public record NamedPlace(
+            @Schema(description = "Empty for a whole region")
+            String city,
+
+            @Schema(description = "ISO 3166-2") String region,
+
+            @Schema(description = "City and region, to be shown")
+            String name) {
         static NamedPlace of(String city, String region, Language language) {
             return new NamedPlace(city, region, Regions.withCity(city, region, language));
         }
     }
 
     @GET
-    @Operation(operationId = "findCities", summary = "Find the cities and regions of a name", description = "At most one place for each region.")
+    @Operation(
+            operationId = "findCities",
+            summary = "Find the cities and regions of a name",
+            description = "At most one place for each region.")
     public List<NamedPlace> named(
-            @QueryParam("name") @DefaultValue("") @Parameter(description = "Of a city or region") String typed, @BeanParam AnswerLanguage answerLanguage) {
+            @QueryParam("name") @DefaultValue("") @Parameter(description = "Of a city or region") String typed,
+            @BeanParam AnswerLanguage answerLanguage) {
         String given = typed.strip();
         String name = given.substring(0, Math.min(given.length(), NAME_CHARACTERS_MAX));
         Language language = answerLanguage.chosen();
         Map<String, NamedPlace> byRegion = new LinkedHashMap<>();
         Cities.named(name).stream()
                 .filter(city -> Regions.known(city.region()))
-                .forEach(city -> byRegion.putIfAbsent(city.region(), NamedPlace.of(city.name(), city.region(), language)));
+                .forEach(city ->
+                        byRegion.putIfAbsent(city.region(), NamedPlace.of(city.name(), city.region(), language)));
         Regions.named(name).forEach(region -> byRegion.putIfAbsent(region, NamedPlace.of("", region, language)));
         return List.copyOf(byRegion.values());
     }

@@ -28,15 +28,26 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Produces("application/json")
 @RequestScoped
 public class ClaimsResource {
-    public record HiddenCodeCheck(@Schema(description = "The hidden code") String inner) {}
+    public record HiddenCodeCheck(
+            @Schema(description = "The hidden code") String inner) {}
 
     public record OwnerClaim(
             @Schema(description = "The hidden code") String inner,
-            @Schema(description = "The new owner's public key, in base64") String k,
-            @Schema(description = "The claim, signed by that key (docs/spec/entries.md)") String sig,
-            @Schema(description = "If no sale is recorded: where it was bought, as an ISO 3166-2 code") Optional<String> region,
-            @Schema(description = "With a region: a known city in it") Optional<String> city,
-            @Schema(description = "With a region: when it was bought, like 2026-12-24") Optional<String> day)
+
+            @Schema(description = "The new owner's public key, in base64")
+            String k,
+
+            @Schema(description = "The claim, signed by that key (docs/spec/entries.md)")
+            String sig,
+
+            @Schema(description = "If no sale is recorded: where it was bought, as an ISO 3166-2 code")
+            Optional<String> region,
+
+            @Schema(description = "With a region: a known city in it")
+            Optional<String> city,
+
+            @Schema(description = "With a region: when it was bought, like 2026-12-24")
+            Optional<String> day)
             implements HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
@@ -45,7 +56,8 @@ public class ClaimsResource {
 
         Optional<Purchase> purchase() {
             try {
-                return region.map(named -> new Purchase(named, city.orElse(""), LocalDate.parse(Requests.text(day, "day"))));
+                return region.map(
+                        named -> new Purchase(named, city.orElse(""), LocalDate.parse(Requests.text(day, "day"))));
             } catch (DateTimeParseException e) {
                 throw Requests.refuse("FIELD_FORM", "The day is written like 2026-12-24.");
             }
@@ -65,7 +77,10 @@ public class ClaimsResource {
     @Path("checks")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "checkHiddenCode", summary = "Compare the hidden code", description = "Records nothing, but wrong codes are counted and slow the client down.")
+    @Operation(
+            operationId = "checkHiddenCode",
+            summary = "Compare the hidden code",
+            description = "Records nothing, but wrong codes are counted and slow the client down.")
     public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
         OwnableItem item = calls.item(address);
         OwnerCalls.granted(guesses.hiddenCode(item, () -> claiming.checkHiddenCode(item, request.inner())));
@@ -78,7 +93,7 @@ public class ClaimsResource {
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
         OwnableItem item = calls.item(address);
-        return OwnerCalls.waiting(
-                guesses.hiddenCode(item, () -> claiming.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
+        return OwnerCalls.waiting(guesses.hiddenCode(
+                item, () -> claiming.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
     }
 }

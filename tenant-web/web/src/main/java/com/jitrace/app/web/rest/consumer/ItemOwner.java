@@ -6,14 +6,27 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** Describes what {@link VerdictJson#owner} writes. */
 @Schema(description = "What the public record says of an item's owner")
 public record ItemOwner(
-        @Schema(description = "An Ed25519 public key, in base64") String key,
-        @Schema(description = "The entry that made the owner") String entry,
+        @Schema(description = "An Ed25519 public key, in base64")
+        String key,
+
+        @Schema(description = "The entry that made the owner")
+        String entry,
+
         @Schema(description = "Milliseconds since 1970") long since,
-        @Schema(description = "The number of the owner's certificate, like 5A3F-81C0") String certificate,
-        @Schema(description = "Whether the owner has reported the item stolen") boolean stolen,
+
+        @Schema(description = "The number of the owner's certificate, like 5A3F-81C0")
+        String certificate,
+
+        @Schema(description = "Whether the owner has reported the item stolen")
+        boolean stolen,
+
         Optional<AnnouncedOwnerKey> recovery) {
 
     @Schema(description = "The new key that the brand has announced")
     public record AnnouncedOwnerKey(
-            @Schema(description = "An Ed25519 public key, in base64") String key, @Schema(description = "When it may take the item, in milliseconds since 1970") long from) {}
+            @Schema(description = "An Ed25519 public key, in base64")
+            String key,
+
+            @Schema(description = "When it may take the item, in milliseconds since 1970")
+            long from) {}
 }

@@ -12,8 +12,8 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -43,8 +43,11 @@ public class ItemsResource {
 
     @Schema(description = "A region or a city; coordinates are not accepted")
     public record PlaceCheck(
-            @Schema(description = "An ISO 3166-2 code like DE-HH") Optional<String> region,
-            @Schema(description = "Without a region: a name whose cities are all in one region") Optional<String> city)
+            @Schema(description = "An ISO 3166-2 code like DE-HH")
+            Optional<String> region,
+
+            @Schema(description = "Without a region: a name whose cities are all in one region")
+            Optional<String> city)
             implements HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
@@ -69,7 +72,10 @@ public class ItemsResource {
     @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
     public JsonObject verdict(
             @BeanParam ItemAddress address,
-            @QueryParam("region") @Parameter(description = "An ISO 3166-2 code like DE-HH; adds the check of the place") @Nullable String region,
+            @QueryParam("region")
+                    @Parameter(description = "An ISO 3166-2 code like DE-HH; adds the check of the place")
+                    @Nullable
+                    String region,
             @QueryParam("lang") @Parameter(description = "zh-CN for a headline in Chinese") @Nullable String language) {
         return answer(address, Optional.ofNullable(region), Optional.ofNullable(language));
     }
@@ -109,7 +115,8 @@ public class ItemsResource {
             throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
         }
         ProvableVerdict answer = verifying.checkToProve(
-                address.namedGtin(), address.serial(),
+                address.namedGtin(),
+                address.serial(),
                 region,
                 Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader));
         Verdict verdict = answer.verdict();

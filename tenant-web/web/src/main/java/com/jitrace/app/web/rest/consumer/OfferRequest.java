@@ -7,10 +7,19 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "An invitation that the owner's key has signed with the act offer (docs/spec/owners.md)")
 public record OfferRequest(
-        @JsonbProperty("for") @Schema(description = "The invitation's public key, in base64") String subject,
-        @Schema(description = "Its end, in milliseconds since 1970; within 91 days") long notAfter,
-        @Schema(description = "The owner's signature of the request, in base64") String sig,
-        @Schema(description = "For a present: the owner's signature of the offer, so that the taker need not wait for the owner") Optional<String> offerSig) {
+        @JsonbProperty("for") @Schema(description = "The invitation's public key, in base64")
+        String subject,
+
+        @Schema(description = "Its end, in milliseconds since 1970; within 91 days")
+        long notAfter,
+
+        @Schema(description = "The owner's signature of the request, in base64")
+        String sig,
+
+        @Schema(
+                description =
+                        "For a present: the owner's signature of the offer, so that the taker need not wait for the owner")
+        Optional<String> offerSig) {
 
     OwnerRequest signed() {
         return new OwnerRequest(subject, notAfter, sig);

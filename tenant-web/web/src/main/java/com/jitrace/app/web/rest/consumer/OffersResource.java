@@ -20,23 +20,42 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Produces("application/json")
 @RequestScoped
 public class OffersResource {
-    public record OfferReading(@Schema(description = "The invitation's public key, in base64") String invite) {}
+    public record OfferReading(
+            @Schema(description = "The invitation's public key, in base64")
+            String invite) {}
 
     public record OfferAnswer(
-            @Schema(description = "Its end, in milliseconds since 1970") long notAfter,
-            @Schema(description = "Whether it is a present, which is handed over when it is accepted") boolean present,
-            @Schema(description = "The key of whoever is ready to take the item, or empty") String taker) {}
+            @Schema(description = "Its end, in milliseconds since 1970")
+            long notAfter,
+
+            @Schema(description = "Whether it is a present, which is handed over when it is accepted")
+            boolean present,
+
+            @Schema(description = "The key of whoever is ready to take the item, or empty")
+            String taker) {}
 
     public record OfferAcceptance(
-            @Schema(description = "The invitation's public key, in base64") String invite,
-            @Schema(description = "The taker's public key, in base64") String k,
-            @Schema(description = "The acceptance, signed by the invitation's key (docs/spec/entries.md)") String byInvite,
-            @Schema(description = "The acceptance, signed by the taker's key") String byTaker) {}
+            @Schema(description = "The invitation's public key, in base64")
+            String invite,
+
+            @Schema(description = "The taker's public key, in base64")
+            String k,
+
+            @Schema(description = "The acceptance, signed by the invitation's key (docs/spec/entries.md)")
+            String byInvite,
+
+            @Schema(description = "The acceptance, signed by the taker's key")
+            String byTaker) {}
 
     public record OwnerTransfer(
-            @Schema(description = "The invitation's public key, in base64") String invite,
-            @Schema(description = "The taker's public key, in base64") String k,
-            @Schema(description = "The owner's signature of the offer (docs/spec/entries.md)") String sig) {}
+            @Schema(description = "The invitation's public key, in base64")
+            String invite,
+
+            @Schema(description = "The taker's public key, in base64")
+            String k,
+
+            @Schema(description = "The owner's signature of the offer (docs/spec/entries.md)")
+            String sig) {}
 
     @Inject
     private OwnerCalls calls;
@@ -51,9 +70,7 @@ public class OffersResource {
     @Operation(operationId = "openOffer", summary = "Open an invitation to take an item over")
     public void invite(@BeanParam ItemAddress address, OfferRequest request) {
         OwnerCalls.granted(handing.invite(
-                calls.item(address),
-                request.signed(),
-                request.offerSig().orElse("")));
+                calls.item(address), request.signed(), request.offerSig().orElse("")));
     }
 
     @POST
@@ -62,9 +79,9 @@ public class OffersResource {
     @NeedsScope(Scope.READ)
     @Operation(operationId = "readOffer", summary = "Get an invitation's end and its taker")
     public OfferAnswer read(@BeanParam ItemAddress address, OfferReading request) {
-        HandingOn.OpenOffer offer =
-                OwnerCalls.granted(handing.find(calls.item(address), request.invite()));
-        return new OfferAnswer(offer.notAfter(), offer.isPresent(), offer.taker().key());
+        HandingOn.OpenOffer offer = OwnerCalls.granted(handing.find(calls.item(address), request.invite()));
+        return new OfferAnswer(
+                offer.notAfter(), offer.isPresent(), offer.taker().key());
     }
 
     @POST
@@ -77,17 +94,17 @@ public class OffersResource {
         return OwnerCalls.waiting(handing.accept(
                 calls.item(address),
                 request.invite(),
-                new HandingOn.Acceptance(
-                        request.k(),
-                        request.byInvite(),
-                        request.byTaker())));
+                new HandingOn.Acceptance(request.k(), request.byInvite(), request.byTaker())));
     }
 
     @POST
     @Path("offers/cancellations")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "cancelOffer", summary = "End an invitation", description = "Signed with the act cancel; for is empty.")
+    @Operation(
+            operationId = "cancelOffer",
+            summary = "End an invitation",
+            description = "Signed with the act cancel; for is empty.")
     public void cancel(@BeanParam ItemAddress address, SignedRequest request) {
         OwnerCalls.granted(handing.cancel(calls.item(address), request.signed()));
     }
@@ -99,10 +116,6 @@ public class OffersResource {
     @Operation(operationId = "transferItem", summary = "Hand the item over")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response handOver(@BeanParam ItemAddress address, OwnerTransfer request) {
-        return OwnerCalls.waiting(handing.handOver(
-                calls.item(address),
-                request.invite(),
-                request.k(),
-                request.sig()));
+        return OwnerCalls.waiting(handing.handOver(calls.item(address), request.invite(), request.k(), request.sig()));
     }
 }

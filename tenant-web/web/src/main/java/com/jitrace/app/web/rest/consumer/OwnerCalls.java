@@ -30,7 +30,9 @@ class OwnerCalls {
 
     OwnableItem item(ItemAddress address) {
         return items.find(address.serial())
-                .filter(item -> address.namedGtin().map(item.issued().gtin().value()::equals).orElse(true))
+                .filter(item -> address.namedGtin()
+                        .map(item.issued().gtin().value()::equals)
+                        .orElse(true))
                 .orElseThrow(() -> {
                     guesses.unknownCode(address.serial());
                     return refusal(OwnerRefusal.UNKNOWN_CODE);
@@ -47,8 +49,7 @@ class OwnerCalls {
 
     /** 202 with the owner sequence that the item has once the act is final. */
     static Response waiting(OwnerAnswer<Long> answer) {
-        return Response.accepted(new OwnerSequence(granted(answer)))
-                .build();
+        return Response.accepted(new OwnerSequence(granted(answer))).build();
     }
 
     static void unlessTooSoon(long waitSeconds) {

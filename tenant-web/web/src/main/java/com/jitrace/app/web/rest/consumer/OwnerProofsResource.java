@@ -5,9 +5,9 @@ import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.ownership.ShowingOwnership;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,7 +27,9 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 @Produces("application/json")
 @RequestScoped
 public class OwnerProofsResource {
-    public record ProofLinkAnswer(@Schema(description = "The link is /own/ and this number") String number) {}
+    public record ProofLinkAnswer(
+            @Schema(description = "The link is /own/ and this number")
+            String number) {}
 
     @Inject
     private OwnerCalls calls;
@@ -48,7 +50,10 @@ public class OwnerProofsResource {
     @Path("proofs")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "openProofLink", summary = "Open a proof link", description = "Signed with the act show; for is up to 120 characters.")
+    @Operation(
+            operationId = "openProofLink",
+            summary = "Open a proof link",
+            description = "Signed with the act show; for is up to 120 characters.")
     public ProofLinkAnswer show(@BeanParam ItemAddress address, SignedRequest request) {
         return new ProofLinkAnswer(OwnerCalls.granted(showing.show(calls.item(address), request.signed())));
     }
@@ -57,7 +62,10 @@ public class OwnerProofsResource {
     @Path("proofs/endings")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "endProofLink", summary = "End a proof link", description = "Signed with the act end; for is the link's number.")
+    @Operation(
+            operationId = "endProofLink",
+            summary = "End a proof link",
+            description = "Signed with the act end; for is the link's number.")
     public void end(@BeanParam ItemAddress address, SignedRequest request) {
         OwnerCalls.granted(showing.end(calls.item(address), request.signed()));
     }
@@ -66,7 +74,10 @@ public class OwnerProofsResource {
     @Path("proofs/answers")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "answerProofChallenge", summary = "Give a live answer", description = "Signed with the act answer; for is four digits.")
+    @Operation(
+            operationId = "answerProofChallenge",
+            summary = "Give a live answer",
+            description = "Signed with the act answer; for is four digits.")
     public void answer(@BeanParam ItemAddress address, SignedRequest request) {
         OwnerCalls.granted(showing.answer(calls.item(address), request.signed()));
     }
@@ -76,8 +87,18 @@ public class OwnerProofsResource {
     @Produces({"application/pdf", "application/vc", "application/vc+jwt"})
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "createCertificate", summary = "Get a certificate as a file", description = "Signed with the act certificate; for is pdf, json or jwt.")
-    @APIResponse(responseCode = "200", description = "The certificate", content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "application/vc"), @Content(mediaType = "application/vc+jwt")})
+    @Operation(
+            operationId = "createCertificate",
+            summary = "Get a certificate as a file",
+            description = "Signed with the act certificate; for is pdf, json or jwt.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The certificate",
+            content = {
+                @Content(mediaType = "application/pdf"),
+                @Content(mediaType = "application/vc"),
+                @Content(mediaType = "application/vc+jwt")
+            })
     public Response certify(@BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
         OwnerRequest signed = request.signed();
         OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));

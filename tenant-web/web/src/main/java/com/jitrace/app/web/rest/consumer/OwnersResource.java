@@ -32,8 +32,11 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @RequestScoped
 public class OwnersResource {
     public record OwnerFlag(
-            @Schema(enumeration = {"stolen", "found", "withdraw", "veto", "renounce"}) String act,
-            @Schema(description = "The owner's signature, in base64 (docs/spec/entries.md)") String sig) {}
+            @Schema(enumeration = {"stolen", "found", "withdraw", "veto", "renounce"})
+            String act,
+
+            @Schema(description = "The owner's signature, in base64 (docs/spec/entries.md)")
+            String sig) {}
 
     @Inject
     private OwnerCalls calls;
@@ -63,10 +66,15 @@ public class OwnersResource {
     @Path("flags")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "flagItem", summary = "Record an owner's statement", description = "The item is stolen or found; withdraw voids open offers, veto stops a recovery, and renounce gives the item up.")
+    @Operation(
+            operationId = "flagItem",
+            summary = "Record an owner's statement",
+            description =
+                    "The item is stolen or found; withdraw voids open offers, veto stops a recovery, and renounce gives the item up.")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response flag(@BeanParam ItemAddress address, OwnerFlag request) {
-        OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values()).filter(one -> one.written().equals(request.act()))
+        OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values())
+                .filter(one -> one.written().equals(request.act()))
                 .findFirst()
                 .orElseThrow(
                         () -> Requests.refuse("FIELD_FORM", "The act is stolen, found, withdraw, veto or renounce."));
@@ -77,7 +85,10 @@ public class OwnersResource {
     @Path("erasures")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "eraseOwnerWords", summary = "Erase what owners typed", description = "Signed with the act erase; for is empty.")
+    @Operation(
+            operationId = "eraseOwnerWords",
+            summary = "Erase what owners typed",
+            description = "Signed with the act erase; for is empty.")
     public void erase(@BeanParam ItemAddress address, SignedRequest request) {
         OwnerCalls.granted(erasing.erase(calls.item(address), request.signed()));
     }

@@ -23,11 +23,25 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Produces("application/json")
 @RequestScoped
 public class RecoveriesResource {
-    public record RecoveryRequest(@Schema(description = "The hidden code") String inner, @Schema(description = "The new public key, in base64") String k, @Schema(description = "Why the brand should believe it") String words) {}
+    public record RecoveryRequest(
+            @Schema(description = "The hidden code") String inner,
 
-    public record RecoveryKey(@Schema(description = "The new public key, in base64") String k) {}
+            @Schema(description = "The new public key, in base64")
+            String k,
 
-    public record RecoveryCompletion(@Schema(description = "The new public key, in base64") String k, @Schema(description = "By the new key (docs/spec/entries.md)") String sig) {}
+            @Schema(description = "Why the brand should believe it")
+            String words) {}
+
+    public record RecoveryKey(
+            @Schema(description = "The new public key, in base64")
+            String k) {}
+
+    public record RecoveryCompletion(
+            @Schema(description = "The new public key, in base64")
+            String k,
+
+            @Schema(description = "By the new key (docs/spec/entries.md)")
+            String sig) {}
 
     public record RecoveryAnswer(RecoveryCase.Stage stage) {
         static RecoveryAnswer of(OwnerAnswer<RecoveryCase.Stage> answer) {
@@ -50,13 +64,8 @@ public class RecoveriesResource {
     @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
     public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
         OwnableItem item = calls.item(address);
-        return RecoveryAnswer.of(guesses.hiddenCode(
-                item,
-                () -> recovering.ask(
-                        item,
-                        request.inner(),
-                        request.k(),
-                        request.words())));
+        return RecoveryAnswer.of(
+                guesses.hiddenCode(item, () -> recovering.ask(item, request.inner(), request.k(), request.words())));
     }
 
     @POST
@@ -81,10 +90,12 @@ public class RecoveriesResource {
     @Path("completions")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "completeRecovery", summary = "Finish a recovery", description = "Possible 14 days after the brand's announcement.")
+    @Operation(
+            operationId = "completeRecovery",
+            summary = "Finish a recovery",
+            description = "Possible 14 days after the brand's announcement.")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response finish(@BeanParam ItemAddress address, RecoveryCompletion request) {
-        return OwnerCalls.waiting(
-                recovering.finish(calls.item(address), request.k(), request.sig()));
+        return OwnerCalls.waiting(recovering.finish(calls.item(address), request.k(), request.sig()));
     }
 }

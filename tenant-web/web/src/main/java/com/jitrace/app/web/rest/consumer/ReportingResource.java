@@ -10,11 +10,11 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,13 +41,26 @@ public class ReportingResource {
     public record ConsumerReportRequest(
             @Schema(implementation = ReportKind.class) String kind,
             Optional<String> details,
-            @Schema(description = "Where the item was seen or bought") Optional<String> shop,
-            @Schema(description = "An ISO 3166-2 code like DE-HH, or the name of one region") Optional<String> region,
+
+            @Schema(description = "Where the item was seen or bought")
+            Optional<String> shop,
+
+            @Schema(description = "An ISO 3166-2 code like DE-HH, or the name of one region")
+            Optional<String> region,
+
             Optional<String> city,
-            @Schema(description = "The consumer's language: en or zh-CN") Optional<String> language) {}
+
+            @Schema(description = "The consumer's language: en or zh-CN")
+            Optional<String> language) {}
 
     public record ConsumerReportReceipt(
-            String reference, @Schema(description = "The address of the report's status page") String status, @Schema(description = "The address of the report as a PDF") String evidence) {}
+            String reference,
+
+            @Schema(description = "The address of the report's status page")
+            String status,
+
+            @Schema(description = "The address of the report as a PDF")
+            String evidence) {}
 
     @Inject
     private Reporting reporting;
@@ -64,7 +77,10 @@ public class ReportingResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "reportProblem", summary = "Report a problem with an item", description = "Without photos.")
+    @Operation(
+            operationId = "reportProblem",
+            summary = "Report a problem with an item",
+            description = "Without photos.")
     @APIResponseSchema(value = ConsumerReportReceipt.class, responseCode = "201")
     public Response report(@BeanParam ItemAddress address, ConsumerReportRequest request) {
         address.refuseMalformedGtin();

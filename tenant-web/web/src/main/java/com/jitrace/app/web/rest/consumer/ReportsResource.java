@@ -31,41 +31,75 @@ public class ReportsResource {
     @Schema(description = "A consumer's report of a problem")
     public record ConsumerReport(
             String id,
-            @Schema(description = "By which the consumer knows it") String reference,
+
+            @Schema(description = "By which the consumer knows it")
+            String reference,
+
             String gtin,
             @Schema(description = "The item's code") String serial,
-            @Schema(description = "The state of the verdict at that time") String seen,
+
+            @Schema(description = "The state of the verdict at that time")
+            String seen,
+
             ReportKind kind,
             String details,
             String shop,
             @Schema(description = "ISO 3166-2, or empty") String region,
             String city,
-            @Schema(description = "How to reach the consumer, or empty") String contact,
+
+            @Schema(description = "How to reach the consumer, or empty")
+            String contact,
+
             ReportStatus status,
-            @Schema(description = "The organisation's answer, or empty") String answer,
+
+            @Schema(description = "The organisation's answer, or empty")
+            String answer,
+
             @Schema(description = "Milliseconds since 1970") long time,
-            @Schema(description = "Not in lists: the SHA-256 of each photo") Optional<List<String>> photos) {
+
+            @Schema(description = "Not in lists: the SHA-256 of each photo")
+            Optional<List<String>> photos) {
 
         static ConsumerReport of(ProblemReport report, Optional<List<String>> photos) {
             ProblemReport.Subject subject = report.subject();
             ReportWords words = report.words();
             return new ConsumerReport(
-                    report.id(), report.reference(), subject.gtin(), subject.serial(), subject.seen(), words.kind(), words.details(), words.shop(),
-                    words.region(), words.city(), report.contact(), report.status(), report.answer(), report.reportedAt(), photos);
+                    report.id(),
+                    report.reference(),
+                    subject.gtin(),
+                    subject.serial(),
+                    subject.seen(),
+                    words.kind(),
+                    words.details(),
+                    words.shop(),
+                    words.region(),
+                    words.city(),
+                    report.contact(),
+                    report.status(),
+                    report.answer(),
+                    report.reportedAt(),
+                    photos);
         }
     }
 
     public record ConsumerReportReply(
             @Schema(implementation = ReportStatus.class) String status,
-            @Schema(description = "For the consumer; up to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters") Optional<String> answer) {}
+
+            @Schema(description = "For the consumer; up to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters")
+            Optional<String> answer) {}
 
     @Inject
     private HandlingReports handling;
 
     @GET
-    @Operation(operationId = "listConsumerReports", summary = "List consumers' reports", description = "The newest 200.")
+    @Operation(
+            operationId = "listConsumerReports",
+            summary = "List consumers' reports",
+            description = "The newest 200.")
     public List<ConsumerReport> all() {
-        return handling.all().stream().map(report -> ConsumerReport.of(report, Optional.empty())).toList();
+        return handling.all().stream()
+                .map(report -> ConsumerReport.of(report, Optional.empty()))
+                .toList();
     }
 
     @GET
@@ -79,7 +113,10 @@ public class ReportsResource {
     @Path("{id}/answers")
     @Consumes("application/json")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
-    @Operation(operationId = "answerConsumerReport", summary = "Answer or close a consumer's report", description = "Closing deletes the consumer's contact data.")
+    @Operation(
+            operationId = "answerConsumerReport",
+            summary = "Answer or close a consumer's report",
+            description = "Closing deletes the consumer's contact data.")
     public void answer(@PathParam("id") String id, ConsumerReportReply request) {
         ReportStatus status = Arrays.stream(ReportStatus.values())
                 .filter(one -> one.name().equals(request.status()))

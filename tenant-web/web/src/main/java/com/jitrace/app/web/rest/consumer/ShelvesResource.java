@@ -19,11 +19,20 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Produces("application/json")
 @RequestScoped
 public class ShelvesResource {
-    public record ShelfRequest(@Schema(description = "64 hex digits (docs/spec/owners.md)") String name, @Schema(description = "The encrypted list, in base64") String content) {}
+    public record ShelfRequest(
+            @Schema(description = "64 hex digits (docs/spec/owners.md)")
+            String name,
 
-    public record ShelfName(@Schema(description = "64 hex digits (docs/spec/owners.md)") String name) {}
+            @Schema(description = "The encrypted list, in base64")
+            String content) {}
 
-    public record ShelfContent(@Schema(description = "The encrypted list, in base64; empty when there is none") String content) {}
+    public record ShelfName(
+            @Schema(description = "64 hex digits (docs/spec/owners.md)")
+            String name) {}
+
+    public record ShelfContent(
+            @Schema(description = "The encrypted list, in base64; empty when there is none")
+            String content) {}
 
     @Inject
     private OwnerBackups backups;

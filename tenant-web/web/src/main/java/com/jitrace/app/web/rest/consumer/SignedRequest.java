@@ -6,9 +6,14 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "A request that the owner's key has signed (docs/spec/owners.md)")
 public record SignedRequest(
-        @JsonbProperty("for") @Schema(description = "What it is about; the operation tells") String subject,
-        @Schema(description = "Its end, in milliseconds since 1970") long notAfter,
-        @Schema(description = "The owner's signature, in base64") String sig) {
+        @JsonbProperty("for") @Schema(description = "What it is about; the operation tells")
+        String subject,
+
+        @Schema(description = "Its end, in milliseconds since 1970")
+        long notAfter,
+
+        @Schema(description = "The owner's signature, in base64")
+        String sig) {
 
     OwnerRequest signed() {
         return new OwnerRequest(subject, notAfter, sig);

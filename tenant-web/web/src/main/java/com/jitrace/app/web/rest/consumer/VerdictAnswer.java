@@ -12,35 +12,67 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** Describes what {@link VerdictJson} writes, which is also the verifier's file in reports and certificates. A test holds the two equal. */
 @Schema(description = "The answer to a check of a code. Apart from the place, it is the same for everybody.")
 public record VerdictAnswer(
-        @Schema(description = "The first of the states that applies; UNAVAILABLE says nothing about the code") State state,
-        @Schema(description = "The state as a sentence for the consumer") String headline,
-        @Schema(description = "For questions about this verdict, like 5A3F8-1C0D2") String reference,
-        @Schema(description = "As it was sent; normalised when it is well-formed") String code,
+        @Schema(description = "The first of the states that applies; UNAVAILABLE says nothing about the code")
+        State state,
+
+        @Schema(description = "The state as a sentence for the consumer")
+        String headline,
+
+        @Schema(description = "For questions about this verdict, like 5A3F8-1C0D2")
+        String reference,
+
+        @Schema(description = "As it was sent; normalised when it is well-formed")
+        String code,
+
         @Schema(description = "The brand's name, or empty") String brand,
-        @Schema(description = "Of an issued code: 14 digits") Optional<String> gtin,
-        @Schema(description = "Of an issued code: batch and index, like 7F3KQ/12") Optional<String> item,
+
+        @Schema(description = "Of an issued code: 14 digits")
+        Optional<String> gtin,
+
+        @Schema(description = "Of an issued code: batch and index, like 7F3KQ/12")
+        Optional<String> item,
+
         Optional<VerdictProduct> product,
-        @Schema(description = "The questions that the record answers") List<VerdictReason> reasons,
-        @Schema(description = "The recorded events, oldest first") List<VerdictStep> journey,
-        @Schema(description = "The parts that the brand shows to everybody; left out when there are none") Optional<List<VerdictPart>> inside,
+
+        @Schema(description = "The questions that the record answers")
+        List<VerdictReason> reasons,
+
+        @Schema(description = "The recorded events, oldest first")
+        List<VerdictStep> journey,
+
+        @Schema(description = "The parts that the brand shows to everybody; left out when there are none")
+        Optional<List<VerdictPart>> inside,
+
         Optional<VerdictSale> sale,
         Optional<VerdictRecall> recall,
         Optional<ItemOwner> owner,
         VerdictChecks checks,
-        @Schema(description = "The brand's acts about this item that are not certified yet") List<String> waiting,
+
+        @Schema(description = "The brand's acts about this item that are not certified yet")
+        List<String> waiting,
+
         @Schema(description = "Milliseconds since 1970") long checkedAt,
         VerdictRecord record,
-        @Schema(description = "Lets anybody check the answer against the chain (docs/spec/proof.md); left out when there is none") Optional<JsonObject> proof) {
+
+        @Schema(
+                description =
+                        "Lets anybody check the answer against the chain (docs/spec/proof.md); left out when there is none")
+        Optional<JsonObject> proof) {
 
     @Schema(description = "The brand's product data in its own words, whatever the language asked for")
     public record VerdictProduct(
             String name,
             String description,
-            @Schema(description = "Values by pack.attribute") Map<String, String> attributes,
+
+            @Schema(description = "Values by pack.attribute")
+            Map<String, String> attributes,
+
             @Schema(description = "Documents and videos") List<VerdictMedia> media) {}
 
     public record VerdictMedia(
-            @Schema(description = "Its public address on this server") String address,
+            @Schema(description = "Its public address on this server")
+            String address,
+
             String sha256,
             String mediaType,
             long bytes,
@@ -48,19 +80,37 @@ public record VerdictAnswer(
             @Schema(description = "Like en or zh-CN") String language) {}
 
     public record VerdictReason(
-            @Schema(description = "ISSUED is answered with a proof; the other answers are indications") Verdict.Question question,
+            @Schema(description = "ISSUED is answered with a proof; the other answers are indications")
+            Verdict.Question question,
+
             Verdict.Answer answer,
-            @Schema(description = "A stable code that says more, like status.sold, or empty") String id,
-            @Schema(description = "A value that belongs to the code, or empty") String argument) {}
+
+            @Schema(description = "A stable code that says more, like status.sold, or empty")
+            String id,
+
+            @Schema(description = "A value that belongs to the code, or empty")
+            String argument) {}
 
     public record VerdictStep(
-            @Schema(description = "The kind of entry (docs/spec/entries.md), like ship") String act,
-            @Schema(description = "Of its block, in milliseconds since 1970") long time,
+            @Schema(description = "The kind of entry (docs/spec/entries.md), like ship")
+            String act,
+
+            @Schema(description = "Of its block, in milliseconds since 1970")
+            long time,
+
             @Schema(description = "ISO 3166-1, or empty") String country,
             @Schema(description = "ISO 3166-2, or empty") String region,
-            @Schema(description = "Empty when it is not shown") String city,
-            @Schema(description = "Who recorded it", enumeration = {"brand", "partner"}) String by,
-            @Schema(description = "The entry's index in the chain's log") long entry) {}
+
+            @Schema(description = "Empty when it is not shown")
+            String city,
+
+            @Schema(
+                    description = "Who recorded it",
+                    enumeration = {"brand", "partner"})
+            String by,
+
+            @Schema(description = "The entry's index in the chain's log")
+            long entry) {}
 
     @Schema(description = "The pieces of one part number in the item")
     public record VerdictPart(
@@ -68,29 +118,50 @@ public record VerdictAnswer(
             long pieces,
             @Schema(description = "Milliseconds since 1970") long firstBuiltIn,
             @Schema(description = "Milliseconds since 1970") long lastBuiltIn,
-            @Schema(description = "Who recorded their making") ShownPart.Maker maker,
-            @Schema(description = "The worst among the pieces") ShownPart.Condition condition) {}
+
+            @Schema(description = "Who recorded their making")
+            ShownPart.Maker maker,
+
+            @Schema(description = "The worst among the pieces")
+            ShownPart.Condition condition) {}
 
     @Schema(description = "The recorded sale")
     public record VerdictSale(
-            @Schema(description = "The day in UTC, like 2026-12-24") String date,
-            @Schema(description = "Empty when it is not shown") String city,
+            @Schema(description = "The day in UTC, like 2026-12-24")
+            String date,
+
+            @Schema(description = "Empty when it is not shown")
+            String city,
+
             @Schema(description = "ISO 3166-2") String region,
             @Schema(description = "ISO 3166-1") String country) {}
 
     @Schema(description = "The recall in force")
     public record VerdictRecall(
-            @Schema(description = "What is recalled: product, lot, batch, unit or items") String scope,
-            @Schema(description = "The product's name, the lot's label or the batch; empty for a unit") String subject,
-            @Schema(description = "What is wrong, in the brand's words") String reason,
-            @Schema(description = "What to do, in the brand's words") String remedy) {}
+            @Schema(description = "What is recalled: product, lot, batch, unit or items")
+            String scope,
+
+            @Schema(description = "The product's name, the lot's label or the batch; empty for a unit")
+            String subject,
+
+            @Schema(description = "What is wrong, in the brand's words")
+            String reason,
+
+            @Schema(description = "What to do, in the brand's words")
+            String remedy) {}
 
     @Schema(description = "How often the code was checked")
     public record VerdictChecks(
             int count,
-            @Schema(description = "How many different regions were chosen") int regions,
-            @Schema(description = "The month of the first check, like 2026-12, or empty") String firstMonth) {}
+
+            @Schema(description = "How many different regions were chosen")
+            int regions,
+
+            @Schema(description = "The month of the first check, like 2026-12, or empty")
+            String firstMonth) {}
 
     @Schema(description = "The last certified block that the verdict knows")
-    public record VerdictRecord(@Schema(description = "0 when there is none") long height, @Schema(description = "Milliseconds since 1970") long time) {}
+    public record VerdictRecord(
+            @Schema(description = "0 when there is none") long height,
+            @Schema(description = "Milliseconds since 1970") long time) {}
 }

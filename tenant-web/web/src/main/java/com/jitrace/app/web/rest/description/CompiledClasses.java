@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.description;
 
 import com.jitrace.app.web.rest.Api;
-import java.util.List;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The classes of the REST interface in the build's output folder. */
 final class CompiledClasses {
@@ -15,7 +15,8 @@ final class CompiledClasses {
 
     static List<Class<?>> all() {
         Path root = outputFolder();
-        try (Stream<Path> files = Files.walk(root.resolve(Api.class.getPackageName().replace('.', '/')))) {
+        try (Stream<Path> files =
+                Files.walk(root.resolve(Api.class.getPackageName().replace('.', '/')))) {
             return files.map(file -> root.relativize(file).toString())
                     .filter(name -> name.endsWith(".class"))
                     .sorted()
@@ -28,7 +29,11 @@ final class CompiledClasses {
 
     private static Path outputFolder() {
         try {
-            return Path.of(Api.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            return Path.of(Api.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }

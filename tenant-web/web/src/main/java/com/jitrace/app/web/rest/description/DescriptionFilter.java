@@ -1,14 +1,15 @@
 package com.jitrace.app.web.rest.description;
 
-import java.util.Set;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.operation.RestOperation;
 import jakarta.ws.rs.Consumes;
-import java.util.Map;
+import jakarta.ws.rs.Path;
+import java.io.InputStream;
 import java.util.List;
-import com.jitrace.app.organisation.account.Role;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.io.InputStream;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
@@ -20,9 +21,8 @@ import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
-import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
-import jakarta.ws.rs.Path;
+import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 
 /** Adds what SmallRye cannot see: roles, scopes, limits, problem answers, and what the filters of every request do. */
 public final class DescriptionFilter implements OASFilter {
@@ -32,9 +32,19 @@ public final class DescriptionFilter implements OASFilter {
     private static final Set<String> WHOLE_NUMBERS = Set.of("limit", "offset", "page", "days", "after");
     /** The title of each package, in the order of the description. */
     private static final List<Map.Entry<String, String>> AREAS = List.of(
-            Map.entry("catalogue", "Products"), Map.entry("code", "Codes"), Map.entry("movement", "Movements"), Map.entry("partner", "Partners"),
-            Map.entry("insight", "Numbers and search"), Map.entry("part", "Parts"), Map.entry("purchasing", "Orders and returns of parts"), Map.entry("gate", "Receiving gate"), Map.entry("assembly", "Assembly and tracing"),
-            Map.entry("quality", "Quality and recalls"), Map.entry("consumer", "Consumers and owners"), Map.entry("work", "Work"), Map.entry("people", "People"),
+            Map.entry("catalogue", "Products"),
+            Map.entry("code", "Codes"),
+            Map.entry("movement", "Movements"),
+            Map.entry("partner", "Partners"),
+            Map.entry("insight", "Numbers and search"),
+            Map.entry("part", "Parts"),
+            Map.entry("purchasing", "Orders and returns of parts"),
+            Map.entry("gate", "Receiving gate"),
+            Map.entry("assembly", "Assembly and tracing"),
+            Map.entry("quality", "Quality and recalls"),
+            Map.entry("consumer", "Consumers and owners"),
+            Map.entry("work", "Work"),
+            Map.entry("people", "People"),
             Map.entry("operator", "Operators"));
 
     @Override
@@ -56,29 +66,42 @@ public final class DescriptionFilter implements OASFilter {
         components.setSchemas(new RecordSchemas(components.getSchemas(), classes).completed());
         ProblemResponses.define(components);
         defineCommonParts(components);
-        api.setTags(AREAS.stream().map(area -> OASFactory.createTag().name(area.getValue())).toList());
+        api.setTags(AREAS.stream()
+                .map(area -> OASFactory.createTag().name(area.getValue()))
+                .toList());
         classes.stream()
                 .filter(type -> type.isAnnotationPresent(Path.class))
                 .flatMap(RestOperation::of)
                 .forEach(operation -> {
-                    Operation described = Objects.requireNonNull(api.getPaths().getPathItem(operation.template()).getOperations().get(PathItem.HttpMethod.valueOf(operation.verb())));
+                    Operation described = Objects.requireNonNull(api.getPaths()
+                            .getPathItem(operation.template())
+                            .getOperations()
+                            .get(PathItem.HttpMethod.valueOf(operation.verb())));
                     describeFiles(described, operation);
-                    if (!operation.method().getAnnotation(org.eclipse.microprofile.openapi.annotations.Operation.class).hidden()) {
+                    if (!operation
+                            .method()
+                            .getAnnotation(org.eclipse.microprofile.openapi.annotations.Operation.class)
+                            .hidden()) {
                         describe(described, operation, components);
                     }
                 });
     }
 
     private static void defineCommonParts(Components components) {
-        components.addSecurityScheme(KEY, OASFactory.createSecurityScheme()
-                .type(SecurityScheme.Type.HTTP)
-                .scheme("bearer")
-                .description("An API key, which begins with jtk_. People create keys in the console, under Your account."));
-        components.addParameter(IDEMPOTENCY, OASFactory.createParameter()
-                .name("Idempotency-Key")
-                .in(Parameter.In.HEADER)
-                .description("For seven days, the same key and body get the first answer again")
-                .schema(text().maxLength(100)));
+        components.addSecurityScheme(
+                KEY,
+                OASFactory.createSecurityScheme()
+                        .type(SecurityScheme.Type.HTTP)
+                        .scheme("bearer")
+                        .description(
+                                "An API key, which begins with jtk_. People create keys in the console, under Your account."));
+        components.addParameter(
+                IDEMPOTENCY,
+                OASFactory.createParameter()
+                        .name("Idempotency-Key")
+                        .in(Parameter.In.HEADER)
+                        .description("For seven days, the same key and body get the first answer again")
+                        .schema(text().maxLength(100)));
     }
 
     private static void describe(Operation described, RestOperation operation, Components components) {
@@ -86,9 +109,15 @@ public final class DescriptionFilter implements OASFilter {
         List<String> roles = operation.roles().stream().sorted().map(Role::name).toList();
         described.addExtension("x-roles", roles);
         described.addExtension("x-scope", operation.scope().name());
-        String access = roles.isEmpty() ? "Anybody may call this, without sign-in." : "Roles: " + String.join(", ", roles) + ". Scope: " + operation.scope() + ".";
-        described.setDescription(described.getDescription() == null ? access : described.getDescription() + "\n\n" + access);
-        described.setSecurity(roles.isEmpty() ? List.of() : List.of(OASFactory.createSecurityRequirement().addScheme(KEY)));
+        String access = roles.isEmpty()
+                ? "Anybody may call this, without sign-in."
+                : "Roles: " + String.join(", ", roles) + ". Scope: " + operation.scope() + ".";
+        described.setDescription(
+                described.getDescription() == null ? access : described.getDescription() + "\n\n" + access);
+        described.setSecurity(
+                roles.isEmpty()
+                        ? List.of()
+                        : List.of(OASFactory.createSecurityRequirement().addScheme(KEY)));
         if (!roles.isEmpty() && operation.verb().equals("POST")) {
             described.addParameter(OASFactory.createParameter().ref(IDEMPOTENCY));
         }
@@ -96,7 +125,10 @@ public final class DescriptionFilter implements OASFilter {
             described.addExtension("x-body-bytes-max", operation.bodyBytesMax());
         }
         boolean bindsRecord = Stream.of(operation.method().getParameterTypes()).anyMatch(Class::isRecord);
-        described.getResponses().getAPIResponses().forEach((status, answer) -> describeAnswer(status, answer, bindsRecord, components));
+        described
+                .getResponses()
+                .getAPIResponses()
+                .forEach((status, answer) -> describeAnswer(status, answer, bindsRecord, components));
         ProblemResponses.addTo(described, operation);
     }
 
@@ -110,19 +142,24 @@ public final class DescriptionFilter implements OASFilter {
                 .map(Schema::getRef)
                 .filter(reference -> bindsRecord)
                 .map(reference -> components.getSchemas().get(reference.substring(reference.lastIndexOf('/') + 1)))
-                .ifPresent(schema -> schema.addProperty("ignored", OASFactory.createSchema()
-                        .addType(SchemaType.ARRAY)
-                        .items(text())
-                        .description("The fields of the request that were not used")));
+                .ifPresent(schema -> schema.addProperty(
+                        "ignored",
+                        OASFactory.createSchema()
+                                .addType(SchemaType.ARRAY)
+                                .items(text())
+                                .description("The fields of the request that were not used")));
     }
 
     /** A method that takes bytes adds its types to the operation's body, also if another method describes the operation. */
     private static void describeFiles(Operation described, RestOperation operation) {
-        if (Stream.of(operation.method().getParameterTypes()).anyMatch(type -> type == byte[].class || type == InputStream.class)) {
+        if (Stream.of(operation.method().getParameterTypes())
+                .anyMatch(type -> type == byte[].class || type == InputStream.class)) {
             Content content = described.getRequestBody().getContent();
             content.removeMediaType("*/*");
             for (String type : operation.method().getAnnotation(Consumes.class).value()) {
-                content.addMediaType(type.equals("*/*") ? "application/octet-stream" : type, OASFactory.createMediaType().schema(text().format("binary")));
+                content.addMediaType(
+                        type.equals("*/*") ? "application/octet-stream" : type,
+                        OASFactory.createMediaType().schema(text().format("binary")));
             }
         }
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.description;
 
+import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.operation.RestOperation;
 import java.util.List;
-import com.jitrace.app.web.security.Problem;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.Components;
@@ -16,12 +16,24 @@ final class ProblemResponses {
             new Kind(400, "BadRequest", "The request cannot be read; the detail names the field", operation -> true),
             new Kind(401, "NotSignedIn", "The key is missing or not accepted", ProblemResponses::needsSignIn),
             new Kind(403, "NotAllowed", "The role or the key's scope does not allow it", ProblemResponses::needsSignIn),
-            new Kind(404, "NotFound", "It is not there, or not yours", operation -> changes(operation) || operation.method().getParameterCount() > 0),
-            new Kind(409, "Conflict", "It does not fit the present state, or the Idempotency-Key is in use", ProblemResponses::changes),
+            new Kind(
+                    404,
+                    "NotFound",
+                    "It is not there, or not yours",
+                    operation -> changes(operation) || operation.method().getParameterCount() > 0),
+            new Kind(
+                    409,
+                    "Conflict",
+                    "It does not fit the present state, or the Idempotency-Key is in use",
+                    ProblemResponses::changes),
             new Kind(413, "TooLarge", "The body is too large", ProblemResponses::changes),
             new Kind(415, "WrongType", "The body has the wrong type", ProblemResponses::changes),
             new Kind(422, "Refused", "Nothing was done; errors lists the faults", ProblemResponses::changes),
-            new Kind(429, "TooMany", "Too many tries from your subnet; see Retry-After", operation -> !needsSignIn(operation)),
+            new Kind(
+                    429,
+                    "TooMany",
+                    "Too many tries from your subnet; see Retry-After",
+                    operation -> !needsSignIn(operation)),
             new Kind(503, "Unavailable", "Try again after Retry-After", operation -> true));
     private static final String OTHER = "OtherProblem";
 
@@ -33,16 +45,26 @@ final class ProblemResponses {
     }
 
     private static void define(Components components, String name, String description) {
-        components.addResponse(name, OASFactory.createAPIResponse()
-                .description(description)
-                .content(OASFactory.createContent()
-                        .addMediaType(Problem.MEDIA_TYPE, OASFactory.createMediaType().schema(OASFactory.createSchema().ref("Problem")))));
+        components.addResponse(
+                name,
+                OASFactory.createAPIResponse()
+                        .description(description)
+                        .content(OASFactory.createContent()
+                                .addMediaType(
+                                        Problem.MEDIA_TYPE,
+                                        OASFactory.createMediaType()
+                                                .schema(OASFactory.createSchema()
+                                                        .ref("Problem")))));
     }
 
     static void addTo(Operation described, RestOperation operation) {
         KINDS.stream()
                 .filter(kind -> kind.possible().test(operation))
-                .forEach(kind -> described.getResponses().addAPIResponse(String.valueOf(kind.status()), OASFactory.createAPIResponse().ref(kind.name())));
+                .forEach(kind -> described
+                        .getResponses()
+                        .addAPIResponse(
+                                String.valueOf(kind.status()),
+                                OASFactory.createAPIResponse().ref(kind.name())));
         described.getResponses().setDefaultValue(OASFactory.createAPIResponse().ref(OTHER));
     }
 

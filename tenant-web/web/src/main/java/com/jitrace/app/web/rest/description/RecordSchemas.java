@@ -1,29 +1,30 @@
 package com.jitrace.app.web.rest.description;
 
 import com.jitrace.app.web.rest.JsonBinding;
-import java.util.TreeMap;
 import jakarta.json.JsonArray;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.Map;
 import jakarta.json.JsonObject;
-import java.util.Objects;
 import jakarta.json.JsonValue;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.OASFactory;
-import org.eclipse.microprofile.openapi.models.media.Schema;
-import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
+import jakarta.json.bind.annotation.JsonbNillable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import jakarta.json.bind.annotation.JsonbNillable;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.OASFactory;
+import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 
 /** Makes the records' schemas say what binding does: a component is required unless it is an {@link Optional}, and nothing else is a field. */
 final class RecordSchemas {
     private static final String REFERENCE = "#/components/schemas/";
-    private static final Class<org.eclipse.microprofile.openapi.annotations.media.Schema> ANNOTATION = org.eclipse.microprofile.openapi.annotations.media.Schema.class;
+    private static final Class<org.eclipse.microprofile.openapi.annotations.media.Schema> ANNOTATION =
+            org.eclipse.microprofile.openapi.annotations.media.Schema.class;
 
     private final Map<String, Schema> scanned;
     private final Map<String, Class<?>> records = new TreeMap<>();
@@ -55,7 +56,8 @@ final class RecordSchemas {
             boolean nillable = component.getAccessor().isAnnotationPresent(JsonbNillable.class);
             Schema property = Objects.requireNonNull(schema.getProperties().get(name), type + " " + name);
             retype(property, optional ? argument(component.getGenericType(), 0) : component.getGenericType());
-            namedEnum(component).ifPresent(values -> retype(property.getItems() == null ? property : property.getItems(), values));
+            namedEnum(component)
+                    .ifPresent(values -> retype(property.getItems() == null ? property : property.getItems(), values));
             if (nillable) {
                 property.addType(SchemaType.NULL);
             }
@@ -76,7 +78,9 @@ final class RecordSchemas {
         property.removeType(SchemaType.NULL);
         if (raw.isEnum()) {
             property.ref(null).type(List.of(SchemaType.STRING));
-            property.setEnumeration(Stream.of(raw.getEnumConstants()).<Object>map(one -> ((Enum<?>) one).name()).toList());
+            property.setEnumeration(Stream.of(raw.getEnumConstants())
+                    .<Object>map(one -> ((Enum<?>) one).name())
+                    .toList());
         } else if (raw.isRecord()) {
             if (!raw.equals(records.get(name(raw)))) {
                 throw new IllegalStateException(raw + " is used in a body, but is not a record of the REST interface");
@@ -93,10 +97,12 @@ final class RecordSchemas {
 
     /** A type that an annotation gives to a JsonValue stays. */
     private static void retypeJson(Schema property, Class<?> type) {
-        boolean scannedAsBean = property.getRef() != null || List.of(SchemaType.OBJECT).equals(property.getType());
+        boolean scannedAsBean =
+                property.getRef() != null || List.of(SchemaType.OBJECT).equals(property.getType());
         property.ref(null).properties(null).additionalPropertiesSchema(null);
         if (type == JsonObject.class) {
-            property.type(List.of(SchemaType.OBJECT)).additionalPropertiesSchema(OASFactory.createSchema().booleanSchema(true));
+            property.type(List.of(SchemaType.OBJECT))
+                    .additionalPropertiesSchema(OASFactory.createSchema().booleanSchema(true));
         } else if (type == JsonArray.class) {
             property.type(List.of(SchemaType.ARRAY)).items(OASFactory.createSchema());
         } else if (scannedAsBean) {
@@ -115,7 +121,8 @@ final class RecordSchemas {
     private static Optional<String> sharedDescription(RecordComponent component) {
         return Stream.of(component.getDeclaringRecord().getInterfaces())
                 .flatMap(shared -> Stream.of(shared.getMethods()))
-                .filter(method -> method.getName().equals(component.getName()) && method.isAnnotationPresent(ANNOTATION))
+                .filter(method ->
+                        method.getName().equals(component.getName()) && method.isAnnotationPresent(ANNOTATION))
                 .map(method -> method.getAnnotation(ANNOTATION).description())
                 .findFirst();
     }

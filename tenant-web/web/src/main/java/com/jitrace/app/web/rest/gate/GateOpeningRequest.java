@@ -1,21 +1,33 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.web.rest.Requests;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.supply.gate.Sampling;
-import java.util.HashSet;
-import java.util.Set;
-import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 public record GateOpeningRequest(
         String name,
-        @Schema(description = "An ISO 3166-2 code like DE-BY") String region,
+
+        @Schema(description = "An ISO 3166-2 code like DE-BY")
+        String region,
+
         Optional<String> site,
-        @Schema(description = "The ids of the part numbers that come in here") List<String> products,
-        @Schema(enumeration = {"NONE", "EVERY", "FIRST"}, description = "Measure every n-th part, or the first n of each lot; NONE if left out") Optional<String> sampling,
-        @Schema(description = "Needed with EVERY and FIRST") Optional<Integer> n) implements HasAlternatives {
+
+        @Schema(description = "The ids of the part numbers that come in here")
+        List<String> products,
+
+        @Schema(
+                enumeration = {"NONE", "EVERY", "FIRST"},
+                description = "Measure every n-th part, or the first n of each lot; NONE if left out")
+        Optional<String> sampling,
+
+        @Schema(description = "Needed with EVERY and FIRST") Optional<Integer> n)
+        implements HasAlternatives {
 
     @Override
     public Set<String> unused(Set<String> sent) {
@@ -32,9 +44,13 @@ public record GateOpeningRequest(
 
     private Sampling plan() {
         try {
-            return samples() ? new Sampling(Sampling.Plan.valueOf(sampling.orElseThrow()), Requests.whole(n, "n")) : Sampling.NOTHING;
+            return samples()
+                    ? new Sampling(Sampling.Plan.valueOf(sampling.orElseThrow()), Requests.whole(n, "n"))
+                    : Sampling.NOTHING;
         } catch (IllegalArgumentException e) {
-            throw Requests.refuse("SAMPLING", "\"sampling\" is NONE, EVERY or FIRST, and \"n\" a whole number from 1 to " + Sampling.N_MAX + ".");
+            throw Requests.refuse(
+                    "SAMPLING",
+                    "\"sampling\" is NONE, EVERY or FIRST, and \"n\" a whole number from 1 to " + Sampling.N_MAX + ".");
         }
     }
 }

@@ -1,46 +1,102 @@
 package com.jitrace.app.web.rest.gate;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.ScanningParts;
-import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.NominalValue;
 import java.util.List;
 import java.util.Optional;
-import com.jitrace.app.supply.specification.NominalValue;
-@Schema(description = "A gate's answer to one scan. With the decision MEASURE nothing is stored, and it has only client, item, product and measure.")
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(
+        description =
+                "A gate's answer to one scan. With the decision MEASURE nothing is stored, and it has only client, item, product and measure.")
 public record GateScanAnswer(
-        @Schema(description = "The device's own id for the scan") String client,
-        @Schema(description = "Like 7F3KQ/12; empty if the scan names no part") String item,
-        @Schema(enumeration = {"ACCEPT", "QUARANTINE", "REJECT", "MEASURE"}) String decision,
-        @Schema(description = "The part number's name, or empty") String product,
-        @Schema(description = "With MEASURE: scan the part again with these values") Optional<List<WantedMeasurement>> measure,
+        @Schema(description = "The device's own id for the scan")
+        String client,
+
+        @Schema(description = "Like 7F3KQ/12; empty if the scan names no part")
+        String item,
+
+        @Schema(enumeration = {"ACCEPT", "QUARANTINE", "REJECT", "MEASURE"})
+        String decision,
+
+        @Schema(description = "The part number's name, or empty")
+        String product,
+
+        @Schema(description = "With MEASURE: scan the part again with these values")
+        Optional<List<WantedMeasurement>> measure,
+
         Optional<String> id,
         Optional<String> gate,
-        @Schema(description = "Its number among the gate's decisions") Optional<Long> place,
+
+        @Schema(description = "Its number among the gate's decisions")
+        Optional<Long> place,
+
         @Schema(description = "What was scanned") Optional<String> code,
         Optional<List<GateReason>> reasons,
-        @Schema(description = "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT") Optional<Boolean> goodSample,
-        @Schema(description = "The reason that a person gave") Optional<String> words,
-        @Schema(description = "The id of the decision that this one replaces, or empty") Optional<String> overrules,
-        @Schema(description = "The SHA-256 of the decision's document, as on the chain") Optional<String> document,
-        @Schema(description = "0 if nothing was sent to the chain") Optional<Long> submission,
+
+        @Schema(
+                description =
+                        "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT")
+        Optional<Boolean> goodSample,
+
+        @Schema(description = "The reason that a person gave")
+        Optional<String> words,
+
+        @Schema(description = "The id of the decision that this one replaces, or empty")
+        Optional<String> overrules,
+
+        @Schema(description = "The SHA-256 of the decision's document, as on the chain")
+        Optional<String> document,
+
+        @Schema(description = "0 if nothing was sent to the chain")
+        Optional<Long> submission,
+
         @Schema(description = "Milliseconds since 1970") Optional<Long> scannedAt,
         @Schema(description = "Milliseconds since 1970") Optional<Long> decidedAt,
         @Schema(description = "The person's name") Optional<String> by,
         Optional<List<GateDeviation>> deviations,
-        @Schema(description = "How many parts of the unit must still be measured") Optional<Long> toMeasure,
-        @Schema(description = "The scanner seems to be set to another keyboard layout") Optional<Boolean> keyboard,
-        @Schema(description = "The scan was sent before, and this is its first decision") Optional<Boolean> again,
-        @Schema(description = "If a unit was scanned: its id") Optional<String> unit,
-        @Schema(description = "With unit: how many parts it holds") Optional<Integer> parts,
-        @Schema(description = "With unit: the first of its parts that must not come in") Optional<List<GateUnitTrouble>> troubles) {
 
-    public record WantedMeasurement(String name, @Schema(description = "UCUM") String unit, @Schema(description = "The nominal value with its limits, or the expected words") String target, @Schema(description = "Whether the value is a decimal") boolean number, boolean required) {
+        @Schema(description = "How many parts of the unit must still be measured")
+        Optional<Long> toMeasure,
+
+        @Schema(description = "The scanner seems to be set to another keyboard layout")
+        Optional<Boolean> keyboard,
+
+        @Schema(description = "The scan was sent before, and this is its first decision")
+        Optional<Boolean> again,
+
+        @Schema(description = "If a unit was scanned: its id")
+        Optional<String> unit,
+
+        @Schema(description = "With unit: how many parts it holds")
+        Optional<Integer> parts,
+
+        @Schema(description = "With unit: the first of its parts that must not come in")
+        Optional<List<GateUnitTrouble>> troubles) {
+
+    public record WantedMeasurement(
+            String name,
+            @Schema(description = "UCUM") String unit,
+
+            @Schema(description = "The nominal value with its limits, or the expected words")
+            String target,
+
+            @Schema(description = "Whether the value is a decimal")
+            boolean number,
+
+            boolean required) {
         static WantedMeasurement of(Characteristic one) {
-            return new WantedMeasurement(one.name(), one.unit(), one.target().shown(), one.target() instanceof NominalValue.Number, one.required());
+            return new WantedMeasurement(
+                    one.name(),
+                    one.unit(),
+                    one.target().shown(),
+                    one.target() instanceof NominalValue.Number,
+                    one.required());
         }
     }
 
@@ -80,7 +136,9 @@ public record GateScanAnswer(
                 StoredGateDecision.name(asked.item()),
                 "MEASURE",
                 asked.product(),
-                Optional.of(asked.specification().characteristics().stream().map(WantedMeasurement::of).toList()),
+                Optional.of(asked.specification().characteristics().stream()
+                        .map(WantedMeasurement::of)
+                        .toList()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

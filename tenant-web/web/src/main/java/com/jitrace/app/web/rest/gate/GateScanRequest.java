@@ -1,23 +1,36 @@
 package com.jitrace.app.web.rest.gate;
 
-import java.util.regex.Pattern;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.part.MeasurementRequest;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.specification.Measured;
-import java.util.LinkedHashMap;
-import jakarta.ws.rs.WebApplicationException;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.part.MeasurementRequest;
+import jakarta.ws.rs.WebApplicationException;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 public record GateScanRequest(
-        @Schema(description = "What was scanned, up to 500 characters; empty for a part without a code") String code,
-        @Schema(description = "The device's own id for the scan, 1 to 36 visible ASCII characters; a scan that is sent again with it gets the first answer") Optional<String> id,
-        @Schema(description = "When it was scanned, in milliseconds since 1970") Optional<Long> at,
+        @Schema(description = "What was scanned, up to 500 characters; empty for a part without a code")
+        String code,
+
+        @Schema(
+                description =
+                        "The device's own id for the scan, 1 to 36 visible ASCII characters; a scan that is sent again with it gets the first answer")
+        Optional<String> id,
+
+        @Schema(description = "When it was scanned, in milliseconds since 1970")
+        Optional<Long> at,
+
         Optional<List<MeasurementRequest>> measured,
-        @Schema(description = "The device let the part in while it had no network") Optional<Boolean> acceptedOffline,
-        @Schema(description = "The device put the part aside while it had no network") Optional<Boolean> asideOffline) {
+
+        @Schema(description = "The device let the part in while it had no network")
+        Optional<Boolean> acceptedOffline,
+
+        @Schema(description = "The device put the part aside while it had no network")
+        Optional<Boolean> asideOffline) {
     private static final Pattern CLIENT_ID = Pattern.compile("[!-~]{1,36}");
     private static final int SEEN_CHARACTERS_MAX = 500;
     private static final long MILLIS_MAX = 9_007_199_254_740_991L;
@@ -53,6 +66,7 @@ public record GateScanRequest(
     }
 
     static WebApplicationException wrongMeasurements() {
-        return Requests.refuse("MEASURED", "\"measured\" is a list of {\"name\",\"value\",\"unit\"}: decimals as texts, UCUM units.");
+        return Requests.refuse(
+                "MEASURED", "\"measured\" is a list of {\"name\",\"value\",\"unit\"}: decimals as texts, UCUM units.");
     }
 }

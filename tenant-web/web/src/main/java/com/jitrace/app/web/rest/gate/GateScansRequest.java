@@ -1,31 +1,52 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.web.rest.Requests;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.part.MeasurementRequest;
-import java.util.Set;
-import com.jitrace.app.web.rest.HasAlternatives;
-import java.util.List;
 import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.part.MeasurementRequest;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 @Schema(description = "One scan, or several in scans")
 public record GateScansRequest(
-        @Schema(description = "1 to 100 scans; the other fields are then not used") Optional<List<GateScanRequest>> scans,
-        @Schema(description = "Without scans: what was scanned, up to 500 characters; empty for a part without a code") Optional<String> code,
-        @Schema(description = "The device's own id for the scan, 1 to 36 visible ASCII characters; a scan that is sent again with it gets the first answer") Optional<String> id,
-        @Schema(description = "When it was scanned, in milliseconds since 1970") Optional<Long> at,
+        @Schema(description = "1 to 100 scans; the other fields are then not used")
+        Optional<List<GateScanRequest>> scans,
+
+        @Schema(description = "Without scans: what was scanned, up to 500 characters; empty for a part without a code")
+        Optional<String> code,
+
+        @Schema(
+                description =
+                        "The device's own id for the scan, 1 to 36 visible ASCII characters; a scan that is sent again with it gets the first answer")
+        Optional<String> id,
+
+        @Schema(description = "When it was scanned, in milliseconds since 1970")
+        Optional<Long> at,
+
         Optional<List<MeasurementRequest>> measured,
-        @Schema(description = "The device let the part in while it had no network") Optional<Boolean> acceptedOffline,
-        @Schema(description = "The device put the part aside while it had no network") Optional<Boolean> asideOffline) implements HasAlternatives {
+
+        @Schema(description = "The device let the part in while it had no network")
+        Optional<Boolean> acceptedOffline,
+
+        @Schema(description = "The device put the part aside while it had no network")
+        Optional<Boolean> asideOffline)
+        implements HasAlternatives {
 
     @Override
     public Set<String> unused(Set<String> sent) {
-        return sent.contains("scans") ? Set.of("code", "id", "at", "measured", "acceptedOffline", "asideOffline") : Set.of();
+        return sent.contains("scans")
+                ? Set.of("code", "id", "at", "measured", "acceptedOffline", "asideOffline")
+                : Set.of();
     }
 
     /** One faulty scan refuses them all, before any is judged. */
     List<ScanRequest> all() {
-        return scans.orElseGet(() -> List.of(new GateScanRequest(Requests.text(code, "code"), id, at, measured, acceptedOffline, asideOffline))).stream()
+        return scans
+                .orElseGet(() -> List.of(new GateScanRequest(
+                        Requests.text(code, "code"), id, at, measured, acceptedOffline, asideOffline)))
+                .stream()
                 .map(GateScanRequest::scan)
                 .toList();
     }

@@ -1,12 +1,16 @@
 package com.jitrace.app.web.rest.gate;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.supply.decision.PartUnit;
-import java.util.List;
 import com.jitrace.app.supply.decision.Reason;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 @Schema(description = "Parts of a unit that must not come in")
-public record GateUnitTrouble(@Schema(description = "Like 7F3KQ/1-2") String items, List<Reason> reasons) {
+public record GateUnitTrouble(
+        @Schema(description = "Like 7F3KQ/1-2") String items, List<Reason> reasons) {
     static List<GateUnitTrouble> of(PartUnit unit) {
-        return unit.troubles().stream().map(some -> new GateUnitTrouble(some.shown(), some.reasons())).toList();
+        return unit.troubles().stream()
+                .map(some -> new GateUnitTrouble(some.shown(), some.reasons()))
+                .toList();
     }
 }

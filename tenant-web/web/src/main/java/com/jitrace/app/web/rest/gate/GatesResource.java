@@ -1,24 +1,19 @@
 package com.jitrace.app.web.rest.gate;
 
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.supply.gate.ReceivingGate;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.gate.GateRequest;
+import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.receiving.TakingSnapshots;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -32,6 +27,11 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Receiving gates and their scans. */
 @Path("gates")
@@ -40,20 +40,58 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class GatesResource {
-    public record GateAnswer(String id, String name, String region, String site, Sampling.Plan sampling, @Schema(description = "Every n-th part is measured, or the first n of each lot") int n, @Schema(description = "How many it has made") long decisions, @Schema(description = "The ids of its part numbers") List<String> products) {
+    public record GateAnswer(
+            String id,
+            String name,
+            String region,
+            String site,
+            Sampling.Plan sampling,
+
+            @Schema(description = "Every n-th part is measured, or the first n of each lot")
+            int n,
+
+            @Schema(description = "How many it has made") long decisions,
+
+            @Schema(description = "The ids of its part numbers")
+            List<String> products) {
         static GateAnswer of(OpeningGates.View view) {
             ReceivingGate gate = view.gate();
-            return new GateAnswer(gate.id(), gate.name(), gate.region(), gate.site(), gate.sampling().plan(), gate.sampling().n(), gate.decisions(), view.products());
+            return new GateAnswer(
+                    gate.id(),
+                    gate.name(),
+                    gate.region(),
+                    gate.site(),
+                    gate.sampling().plan(),
+                    gate.sampling().n(),
+                    gate.decisions(),
+                    view.products());
         }
     }
 
     public record OpenedGate(@Schema(description = "Its id") String gate) {}
 
-    public record GateScansAnswer(@Schema(description = "In the order of the request") List<GateScanAnswer> scans) {}
+    public record GateScansAnswer(
+            @Schema(description = "In the order of the request")
+            List<GateScanAnswer> scans) {}
 
-    public record GateSnapshot(@Schema(description = "Canonical JSON, exactly as signed (docs/spec/documents.md)") String content, @Schema(description = "The Ed25519 public key, 64 hex digits") String key, @Schema(description = "128 hex digits") String signature) {}
+    public record GateSnapshot(
+            @Schema(description = "Canonical JSON, exactly as signed (docs/spec/documents.md)")
+            String content,
 
-    public record GateErrand(@Schema(description = "As printed on the part or unit") String code, @Schema(description = "The part number's name") String product, int parts, @Schema(enumeration = {"MEASURE", "FETCH", "SAMPLE", "TAKE_OUT", "DECIDE"}) String errand) {}
+            @Schema(description = "The Ed25519 public key, 64 hex digits")
+            String key,
+
+            @Schema(description = "128 hex digits") String signature) {}
+
+    public record GateErrand(
+            @Schema(description = "As printed on the part or unit")
+            String code,
+
+            @Schema(description = "The part number's name") String product,
+            int parts,
+
+            @Schema(enumeration = {"MEASURE", "FETCH", "SAMPLE", "TAKE_OUT", "DECIDE"})
+            String errand) {}
 
     @Inject
     private OpeningGates gates;
@@ -85,8 +123,12 @@ public class GatesResource {
     public Response open(GateOpeningRequest request) {
         GateRequest gate = request.gate();
         return switch (gates.open(gate)) {
-            case OpeningGates.Opened opened -> Response.created(URI.create("/api/v1/gates/" + opened.gate())).entity(new OpenedGate(opened.gate())).build();
-            case OpeningGates.NotOpened not -> Answers.refused("GATE", "The gate was not opened", List.of(Answers.Fault.of(gate.name(), not.code())));
+            case OpeningGates.Opened opened ->
+                Response.created(URI.create("/api/v1/gates/" + opened.gate()))
+                        .entity(new OpenedGate(opened.gate()))
+                        .build();
+            case OpeningGates.NotOpened not ->
+                Answers.refused("GATE", "The gate was not opened", List.of(Answers.Fault.of(gate.name(), not.code())));
         };
     }
 
@@ -106,9 +148,14 @@ public class GatesResource {
     @Path("{gate}/scans")
     @NeedsScope(Scope.CAPTURE)
     @ScanLists.Checked
-    @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
+    @Operation(
+            operationId = "scanAtGate",
+            summary = "Judge scanned parts",
+            description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
     public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request) {
-        return new GateScansAnswer(scanning.scan(gate, request.all()).stream().map(GatesResource::answer).toList());
+        return new GateScansAnswer(scanning.scan(gate, request.all()).stream()
+                .map(GatesResource::answer)
+                .toList());
     }
 
     private static GateScanAnswer answer(ScanningParts.Answer answer) {
@@ -125,15 +172,23 @@ public class GatesResource {
     @Operation(operationId = "listGateDecisions", summary = "List a gate's newest decisions")
     public List<StoredGateDecision> scans(
             @PathParam("gate") String gate,
-            @QueryParam("before") @DefaultValue("9007199254740991") @Parameter(description = "Only decisions with a smaller place") long before,
+            @QueryParam("before")
+                    @DefaultValue("9007199254740991")
+                    @Parameter(description = "Only decisions with a smaller place")
+                    long before,
             @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
-        return decided.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream().map(StoredGateDecision::of).toList();
+        return decided.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream()
+                .map(StoredGateDecision::of)
+                .toList();
     }
 
     @GET
     @Path("{gate}/snapshot")
     @Operation(operationId = "getGateSnapshot", summary = "Get a snapshot for a minute offline")
-    public GateSnapshot snapshot(@PathParam("gate") String gate, @QueryParam("v") @DefaultValue("1") @Parameter(description = "2 for the compact form of the content") String version) {
+    public GateSnapshot snapshot(
+            @PathParam("gate") String gate,
+            @QueryParam("v") @DefaultValue("1") @Parameter(description = "2 for the compact form of the content")
+                    String version) {
         TakingSnapshots.Snapshot taken = snapshots
                 .take(gate, version.equals("2") ? TakingSnapshots.Form.COMPACT : TakingSnapshots.Form.LISTED)
                 .orElseThrow(Requests::notFound);

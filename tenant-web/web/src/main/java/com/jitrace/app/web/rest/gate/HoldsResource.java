@@ -1,19 +1,13 @@
 package com.jitrace.app.web.rest.gate;
 
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import com.jitrace.app.web.rest.HasAlternatives;
-import java.util.Set;
-import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.HoldingParts;
+import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -22,6 +16,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Parts that must not be used until the hold is lifted. */
 @Path("holds")
@@ -30,7 +30,18 @@ import jakarta.ws.rs.Produces;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class HoldsResource {
-    public record HoldRequest(@Schema(description = "The id of a lot") Optional<String> lot, @Schema(description = "Without lot: a batch, with first and last") Optional<String> batch, @Schema(description = "The first item, counted from 0") Optional<Integer> first, Optional<Integer> last, @Schema(description = "1 to 300 characters") String reason) implements HasAlternatives {
+    public record HoldRequest(
+            @Schema(description = "The id of a lot") Optional<String> lot,
+
+            @Schema(description = "Without lot: a batch, with first and last")
+            Optional<String> batch,
+
+            @Schema(description = "The first item, counted from 0")
+            Optional<Integer> first,
+
+            Optional<Integer> last,
+            @Schema(description = "1 to 300 characters") String reason)
+            implements HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             return sent.contains("lot") ? Set.of("batch", "first", "last") : Set.of();
@@ -38,16 +49,43 @@ public class HoldsResource {
 
         PartHold.Target target() {
             return lot.map(PartHold.Target::ofLot)
-                    .orElseGet(() -> PartHold.Target.ofItems(Requests.text(batch, "batch"), Requests.whole(first, "first"), Requests.whole(last, "last")));
+                    .orElseGet(() -> PartHold.Target.ofItems(
+                            Requests.text(batch, "batch"),
+                            Requests.whole(first, "first"),
+                            Requests.whole(last, "last")));
         }
     }
 
     public record PlacedHold(@Schema(description = "Its id") String hold) {}
 
-    public record HoldAnswer(String id, @Schema(enumeration = {PartHold.LOT, PartHold.ITEMS}) String scope, @Schema(description = "The lot's id, or the batch") String target, @Schema(description = "0 for a lot") int first, @Schema(description = "2147483647 for a lot") int last, String reason, @Schema(description = "The name of the person who placed it") String by, @Schema(description = "Milliseconds since 1970") long at) {
+    public record HoldAnswer(
+            String id,
+
+            @Schema(enumeration = {PartHold.LOT, PartHold.ITEMS})
+            String scope,
+
+            @Schema(description = "The lot's id, or the batch")
+            String target,
+
+            @Schema(description = "0 for a lot") int first,
+            @Schema(description = "2147483647 for a lot") int last,
+            String reason,
+
+            @Schema(description = "The name of the person who placed it")
+            String by,
+
+            @Schema(description = "Milliseconds since 1970") long at) {
         static HoldAnswer of(PartHold hold) {
             PartHold.Target target = hold.target();
-            return new HoldAnswer(hold.id(), target.scope(), target.target(), target.first(), target.last(), hold.reason(), hold.placedByName(), hold.placedAt());
+            return new HoldAnswer(
+                    hold.id(),
+                    target.scope(),
+                    target.target(),
+                    target.first(),
+                    target.last(),
+                    hold.reason(),
+                    hold.placedByName(),
+                    hold.placedAt());
         }
     }
 
@@ -67,14 +105,20 @@ public class HoldsResource {
     public PlacedHold hold(HoldRequest request) {
         return holding.hold(request.target(), request.reason())
                 .map(PlacedHold::new)
-                .orElseThrow(() -> Requests.refuse("HOLD", "A hold names a lot, or items of a batch, and has a reason of 1 to " + HoldingParts.REASON_CHARACTERS_MAX + " characters."));
+                .orElseThrow(() -> Requests.refuse(
+                        "HOLD",
+                        "A hold names a lot, or items of a batch, and has a reason of 1 to "
+                                + HoldingParts.REASON_CHARACTERS_MAX + " characters."));
     }
 
     @POST
     @Path("{id}/lifts")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "liftHold", summary = "Lift a hold", description = "Only for an administrator who did not place it.")
+    @Operation(
+            operationId = "liftHold",
+            summary = "Lift a hold",
+            description = "Only for an administrator who did not place it.")
     @APIResponse(responseCode = "204", description = "Lifted")
     public void lift(@PathParam("id") String id) {
         if (!holding.lift(id)) {

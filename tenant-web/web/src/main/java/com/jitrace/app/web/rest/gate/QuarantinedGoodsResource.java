@@ -1,32 +1,33 @@
 package com.jitrace.app.web.rest.gate;
 
-import jakarta.ws.rs.core.UriInfo;
-import jakarta.ws.rs.core.Context;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import jakarta.ws.rs.Consumes;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.supply.receiving.ClearingGates;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.security.operation.NeedsScope;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.account.Role;
-import jakarta.ws.rs.DefaultValue;
-import java.util.Optional;
 import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Answers;
 import jakarta.inject.Inject;
-import com.jitrace.app.supply.receiving.ListingWaitingParts;
-import jakarta.ws.rs.core.Response;
-import com.jitrace.app.supply.receiving.ClearingGates;
-import jakarta.ws.rs.POST;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import org.eclipse.microprofile.openapi.annotations.Operation;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
 /** The parts and units that lie at the gates, and the opening of such a unit. */
 @Path("quarantined-goods")
 @Produces("application/json")
@@ -35,27 +36,56 @@ import java.util.List;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class QuarantinedGoodsResource {
     public record QuarantinedGoods(
-            @Schema(description = "A part like 7F3KQ/12, or the id of a unit") String goods,
-            @Schema(description = "As printed on the part or unit") String code,
+            @Schema(description = "A part like 7F3KQ/12, or the id of a unit")
+            String goods,
+
+            @Schema(description = "As printed on the part or unit")
+            String code,
+
             @Schema(description = "The part number's name") String product,
             @Schema(description = "The sender's name") String supplier,
             @Schema(description = "The gate's name") String gate,
             int parts,
             List<GateReason> reasons,
             List<GateDeviation> deviations,
-            @Schema(enumeration = {"MEASURE", "FETCH", "SAMPLE", "TAKE_OUT", "DECIDE"}, description = "What is to be done next") String errand,
-            @Schema(description = "The decision that /scans/{scan}/overrides can ask to overrule") Optional<String> scan,
-            @Schema(description = "Whether a request to let it in is pending") boolean asked,
+
+            @Schema(
+                    enumeration = {"MEASURE", "FETCH", "SAMPLE", "TAKE_OUT", "DECIDE"},
+                    description = "What is to be done next")
+            String errand,
+
+            @Schema(description = "The decision that /scans/{scan}/overrides can ask to overrule")
+            Optional<String> scan,
+
+            @Schema(description = "Whether a request to let it in is pending")
+            boolean asked,
+
             @Schema(description = "Milliseconds since 1970") long since) {
         static QuarantinedGoods of(ListingWaitingParts.WaitingPart one) {
-            return new QuarantinedGoods(one.goods(), one.label(), one.origin().part(), one.origin().supplier(), one.origin().gate(), one.parts(),
-                    GateReason.of(one.reasons()), GateDeviation.of(one.findings()), one.errand(), Optional.of(one.scan()).filter(id -> !id.isEmpty()), one.asked(), one.since());
+            return new QuarantinedGoods(
+                    one.goods(),
+                    one.label(),
+                    one.origin().part(),
+                    one.origin().supplier(),
+                    one.origin().gate(),
+                    one.parts(),
+                    GateReason.of(one.reasons()),
+                    GateDeviation.of(one.findings()),
+                    one.errand(),
+                    Optional.of(one.scan()).filter(id -> !id.isEmpty()),
+                    one.asked(),
+                    one.since());
         }
     }
 
-    public record UnitOpeningRequest(@Schema(description = "The unit's id") String unit) {}
+    public record UnitOpeningRequest(
+            @Schema(description = "The unit's id") String unit) {}
 
-    public record OpenedUnit(@Schema(description = "Parts that came in") int accepted, @Schema(description = "Parts that stay at the gate, loose") int quarantined) {}
+    public record OpenedUnit(
+            @Schema(description = "Parts that came in") int accepted,
+
+            @Schema(description = "Parts that stay at the gate, loose")
+            int quarantined) {}
 
     @Inject
     private ListingWaitingParts listing;
@@ -64,28 +94,44 @@ public class QuarantinedGoodsResource {
     private ClearingGates clearing;
 
     @GET
-    @Operation(operationId = "listQuarantinedGoods", summary = "List the goods that wait at the gates", description = "Newest first, 100 rows a page. A full page has a header Link to the next one.")
+    @Operation(
+            operationId = "listQuarantinedGoods",
+            summary = "List the goods that wait at the gates",
+            description = "Newest first, 100 rows a page. A full page has a header Link to the next one.")
     @APIResponseSchema(value = QuarantinedGoods[].class, responseCode = "200")
-    public Response all(@QueryParam("page") @DefaultValue("1") @Parameter(description = "The first is 1") String page, @Context UriInfo address) {
+    public Response all(
+            @QueryParam("page") @DefaultValue("1") @Parameter(description = "The first is 1") String page,
+            @Context UriInfo address) {
         if (!page.matches("[1-9][0-9]{0,5}")) {
             throw Requests.refuse("FIELD_FORM", "The parameter \"page\" must be a whole number from 1 to 999999.");
         }
         int number = Integer.parseInt(page);
-        List<QuarantinedGoods> rows = listing.page(number).stream().map(QuarantinedGoods::of).toList();
+        List<QuarantinedGoods> rows =
+                listing.page(number).stream().map(QuarantinedGoods::of).toList();
         Response.ResponseBuilder answer = Response.ok(rows);
-        return (rows.size() < ListingWaitingParts.ROWS_MAX ? answer : answer.header("Link", Slice.linkToNext(address, "page", number + 1))).build();
+        return (rows.size() < ListingWaitingParts.ROWS_MAX
+                        ? answer
+                        : answer.header("Link", Slice.linkToNext(address, "page", number + 1)))
+                .build();
     }
 
     @POST
     @Path("openings")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "openQuarantinedUnit", summary = "Open a unit that was put aside", description = "Its good parts come in if their sample is measured; all others stay at the gate.")
+    @Operation(
+            operationId = "openQuarantinedUnit",
+            summary = "Open a unit that was put aside",
+            description = "Its good parts come in if their sample is measured; all others stay at the gate.")
     @APIResponseSchema(value = OpenedUnit.class, responseCode = "200")
     public Response open(UnitOpeningRequest request) {
         return switch (clearing.open(request.unit())) {
-            case ClearingGates.Cleared cleared -> Response.ok(new OpenedUnit(cleared.in(), cleared.out())).build();
-            case ClearingGates.NotCleared not when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
-            case ClearingGates.NotCleared not -> Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.unit(), not.code())));
+            case ClearingGates.Cleared cleared ->
+                Response.ok(new OpenedUnit(cleared.in(), cleared.out())).build();
+            case ClearingGates.NotCleared not
+            when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
+            case ClearingGates.NotCleared not ->
+                Answers.refused(
+                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.unit(), not.code())));
         };
     }
 }

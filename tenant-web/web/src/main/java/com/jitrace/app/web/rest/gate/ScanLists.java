@@ -1,23 +1,24 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.web.rest.Requests;
-import jakarta.ws.rs.NameBinding;
-import java.lang.annotation.Retention;
-import jakarta.ws.rs.Priorities;
-import jakarta.json.JsonObject;
 import com.jitrace.app.supply.decision.ScanRequest;
-import jakarta.ws.rs.ext.ReaderInterceptor;
-import java.lang.annotation.RetentionPolicy;
-import jakarta.ws.rs.ext.Provider;
-import jakarta.json.JsonValue;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
+import com.jitrace.app.web.rest.Requests;
 import jakarta.annotation.Priority;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import jakarta.ws.rs.NameBinding;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.ext.Provider;
+import jakarta.ws.rs.ext.ReaderInterceptor;
+import jakarta.ws.rs.ext.ReaderInterceptorContext;
 import java.io.IOException;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import jakarta.ws.rs.ext.ReaderInterceptorContext;
-import jakarta.json.JsonArray;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Checks the two lists of a scan request before it is bound, because their faults have codes of their own: SCANS and MEASURED. */
 @Provider
 @ScanLists.Checked
@@ -42,7 +43,9 @@ public class ScanLists implements ReaderInterceptor {
         if (!request.containsKey("scans") || request.isNull("scans")) {
             return List.of(request);
         }
-        if (request.get("scans") instanceof JsonArray scans && !scans.isEmpty() && scans.size() <= ScanRequest.SCANS_MAX) {
+        if (request.get("scans") instanceof JsonArray scans
+                && !scans.isEmpty()
+                && scans.size() <= ScanRequest.SCANS_MAX) {
             return scans;
         }
         throw Requests.refuse("SCANS", "\"scans\" is a list of 1 to " + ScanRequest.SCANS_MAX + " scans.");
@@ -50,7 +53,8 @@ public class ScanLists implements ReaderInterceptor {
 
     private static void checkMeasurements(JsonValue scan) {
         if (scan instanceof JsonObject fields && fields.containsKey("measured") && !fields.isNull("measured")) {
-            boolean objects = fields.get("measured") instanceof JsonArray values && values.stream().allMatch(JsonObject.class::isInstance);
+            boolean objects = fields.get("measured") instanceof JsonArray values
+                    && values.stream().allMatch(JsonObject.class::isInstance);
             if (!objects) {
                 throw GateScanRequest.wrongMeasurements();
             }

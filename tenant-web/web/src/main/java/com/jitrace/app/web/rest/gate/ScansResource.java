@@ -1,18 +1,14 @@
 package com.jitrace.app.web.rest.gate;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.WebApplicationException;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.supply.receiving.Quarantining;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -21,9 +17,13 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** One decision of a receiving gate, and later changes of it. */
 @Path("scans/{scan}")
@@ -32,9 +32,13 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class ScansResource {
-    public record DecisionChangeRequest(@Schema(description = "The reason, 1 to 300 characters") String words) {}
+    public record DecisionChangeRequest(
+            @Schema(description = "The reason, 1 to 300 characters")
+            String words) {}
 
-    public record OverrideAnswer(@Schema(description = "Another administrator decides it at /approvals/{id}") String approval) {}
+    public record OverrideAnswer(
+            @Schema(description = "Another administrator decides it at /approvals/{id}")
+            String approval) {}
 
     @Inject
     private DecidedScans decided;
@@ -66,11 +70,17 @@ public class ScansResource {
     @POST
     @Path("overrides")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "requestOverride", summary = "Ask to let a refused part in", description = "An administrator who did not scan it decides.")
+    @Operation(
+            operationId = "requestOverride",
+            summary = "Ask to let a refused part in",
+            description = "An administrator who did not scan it decides.")
     @APIResponseSchema(value = OverrideAnswer.class, responseCode = "202")
     public Response override(@PathParam("scan") String scan, DecisionChangeRequest request) {
         return switch (overriding.ask(scan, request.words())) {
-            case OverridingDecisions.Asked asked -> Response.accepted(new OverrideAnswer(asked.approvalId())).location(URI.create("/api/v1/approvals/" + asked.approvalId())).build();
+            case OverridingDecisions.Asked asked ->
+                Response.accepted(new OverrideAnswer(asked.approvalId()))
+                        .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
+                        .build();
             case OverridingDecisions.NotAsked not -> throw refused(scan, not.code());
         };
     }
@@ -79,6 +89,7 @@ public class ScansResource {
         if (code.equals("receiving.no-scan")) {
             return Requests.notFound();
         }
-        return new WebApplicationException(Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(scan, code))));
+        return new WebApplicationException(
+                Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(scan, code))));
     }
 }

@@ -1,38 +1,74 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.decision.Decision;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.receiving.DecidedScans;
+import com.jitrace.app.supply.receiving.GateScan;
 import java.util.List;
 import java.util.Optional;
-import com.jitrace.app.supply.receiving.DecidedScans;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.receiving.GateScan;
-@Schema(description = "A decision of a gate. The answer to a quarantine has no product, measured, standing and chainReason.")
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(
+        description =
+                "A decision of a gate. The answer to a quarantine has no product, measured, standing and chainReason.")
 public record StoredGateDecision(
-        @Schema(description = "The device's own id for the scan") String client,
-        @Schema(description = "Like 7F3KQ/12; empty if the scan names no part") String item,
+        @Schema(description = "The device's own id for the scan")
+        String client,
+
+        @Schema(description = "Like 7F3KQ/12; empty if the scan names no part")
+        String item,
+
         Decision decision,
         String id,
         String gate,
-        @Schema(description = "Its number among the gate's decisions") long place,
+
+        @Schema(description = "Its number among the gate's decisions")
+        long place,
+
         @Schema(description = "What was scanned") String code,
         List<GateReason> reasons,
-        @Schema(description = "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT") boolean goodSample,
-        @Schema(description = "The reason that a person gave") String words,
-        @Schema(description = "The id of the decision that this one replaces, or empty") String overrules,
-        @Schema(description = "The SHA-256 of the decision's document, as on the chain") String document,
-        @Schema(description = "0 if nothing was sent to the chain") long submission,
+
+        @Schema(
+                description =
+                        "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT")
+        boolean goodSample,
+
+        @Schema(description = "The reason that a person gave")
+        String words,
+
+        @Schema(description = "The id of the decision that this one replaces, or empty")
+        String overrules,
+
+        @Schema(description = "The SHA-256 of the decision's document, as on the chain")
+        String document,
+
+        @Schema(description = "0 if nothing was sent to the chain")
+        long submission,
+
         @Schema(description = "Milliseconds since 1970") long scannedAt,
         @Schema(description = "Milliseconds since 1970") long decidedAt,
         @Schema(description = "The person's name") String by,
-        @Schema(description = "If a unit was scanned: its id") Optional<String> unit,
-        @Schema(description = "With unit: how many parts it holds") Optional<Integer> parts,
-        @Schema(description = "With unit: the first of its parts that must not come in") Optional<List<GateUnitTrouble>> troubles,
+
+        @Schema(description = "If a unit was scanned: its id")
+        Optional<String> unit,
+
+        @Schema(description = "With unit: how many parts it holds")
+        Optional<Integer> parts,
+
+        @Schema(description = "With unit: the first of its parts that must not come in")
+        Optional<List<GateUnitTrouble>> troubles,
+
         @Schema(description = "The part number's name") Optional<String> product,
-        @Schema(description = "The values that were measured at the gate, as JSON text, or empty") Optional<String> measured,
-        @Schema(description = "The state on the chain; an accepted part is received only when it is FINAL") Optional<DecidedScans.Standing> standing,
-        @Schema(description = "The chain's reason for a refusal, or empty") Optional<String> chainReason) {
+
+        @Schema(description = "The values that were measured at the gate, as JSON text, or empty")
+        Optional<String> measured,
+
+        @Schema(description = "The state on the chain; an accepted part is received only when it is FINAL")
+        Optional<DecidedScans.Standing> standing,
+
+        @Schema(description = "The chain's reason for a refusal, or empty")
+        Optional<String> chainReason) {
 
     static StoredGateDecision of(GateScan scan) {
         return of(scan, Optional.empty());

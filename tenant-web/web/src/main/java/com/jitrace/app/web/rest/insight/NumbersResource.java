@@ -1,28 +1,29 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.web.rest.Slice;
-import jakarta.inject.Inject;
-import com.jitrace.app.insight.numbers.SummingUp;
-import jakarta.ws.rs.QueryParam;
-import java.time.LocalDate;
-import jakarta.ws.rs.GET;
-import java.util.function.Function;
-import java.util.Locale;
-import java.util.Comparator;
 import com.jitrace.app.insight.numbers.Figures;
-import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.insight.numbers.SummingUp;
+import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import java.util.List;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.insight.stock.KnownNames;
-import java.util.Map;
+import com.jitrace.app.web.rest.Slice;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
 /** Sums of goods, sales and checks. */
 @Path("numbers")
 @Produces("application/json")
@@ -31,9 +32,21 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public class NumbersResource {
     private static final int DAYS_MAX = 366;
 
-    public record NumbersRow(@Schema(description = "The region, party, day (UTC) or product id; empty where it is not known") String key,
-            @Schema(description = "Items in stock now") long stock, @Schema(description = "Items on the way now") long onTheWay, @Schema(description = "Those of them that are late") long late,
-            @Schema(description = "Items sold in the period") long sold, @Schema(description = "Consumers' checks in the period") long checks) {}
+    public record NumbersRow(
+            @Schema(description = "The region, party, day (UTC) or product id; empty where it is not known")
+            String key,
+
+            @Schema(description = "Items in stock now") long stock,
+            @Schema(description = "Items on the way now") long onTheWay,
+
+            @Schema(description = "Those of them that are late")
+            long late,
+
+            @Schema(description = "Items sold in the period")
+            long sold,
+
+            @Schema(description = "Consumers' checks in the period")
+            long checks) {}
 
     @Inject
     private SummingUp summing;
@@ -41,10 +54,18 @@ public class NumbersResource {
     @GET
     @Operation(operationId = "getNumbers", summary = "Sum up stock, sales and checks")
     public List<NumbersRow> sums(
-            @Parameter(description = "region, holder, day or product") @QueryParam("by") @DefaultValue("region") String by,
-            @Parameter(description = "The period: so many days up to today, at most 366") @QueryParam("days") @DefaultValue("30") String days,
-            @Parameter(description = "Only the product with this id") @QueryParam("product") @DefaultValue("") String product,
-            @Parameter(description = "Only this country or region, like DE or DE-HH") @QueryParam("place") @DefaultValue("") String place) {
+            @Parameter(description = "region, holder, day or product") @QueryParam("by") @DefaultValue("region")
+                    String by,
+            @Parameter(description = "The period: so many days up to today, at most 366")
+                    @QueryParam("days")
+                    @DefaultValue("30")
+                    String days,
+            @Parameter(description = "Only the product with this id") @QueryParam("product") @DefaultValue("")
+                    String product,
+            @Parameter(description = "Only this country or region, like DE or DE-HH")
+                    @QueryParam("place")
+                    @DefaultValue("")
+                    String place) {
         int period = Slice.number("days", days, 1);
         if (period > DAYS_MAX) {
             throw Requests.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + DAYS_MAX + ".");
@@ -55,7 +76,8 @@ public class NumbersResource {
             case "holder" -> rows(summing.byHolder(cut), party -> party);
             case "day" -> rows(summing.byDay(cut), LocalDate::toString);
             case "product" -> rows(summing.byProduct(cut), KnownNames.BatchProduct::id);
-            default -> throw Requests.refuse("FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");
+            default ->
+                throw Requests.refuse("FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");
         };
     }
 

@@ -1,20 +1,16 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.delivery.DeliveryState;
-import java.util.Optional;
-import com.jitrace.app.web.rest.PlaceFields;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DeliveryState;
 import com.jitrace.app.goods.delivery.ReportedPieces;
 import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.PlaceFields;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -26,6 +22,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Reports of damaged and missing pieces for both sides of a delivery, and decisions about them. */
 @Path("receipts/reports")
@@ -34,16 +34,58 @@ import java.util.Locale;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class DeliveryReportsResource {
     public record DeliveryReport(
-            String report, String kind, @Schema(description = "Whether the caller sent the report") boolean sentByUs, String partner, String batch, int first, int last, int count, String unit,
-            DeliveryState state, boolean open, boolean askedBack, @Schema(description = "Whether a decision is on its way to the chain") boolean recording,
-            @Schema(description = "What the caller can decide now") List<DeliveryDecision> decisions, @Schema(description = "Milliseconds since 1970") long time) {
+            String report,
+            String kind,
+
+            @Schema(description = "Whether the caller sent the report")
+            boolean sentByUs,
+
+            String partner,
+            String batch,
+            int first,
+            int last,
+            int count,
+            String unit,
+            DeliveryState state,
+            boolean open,
+            boolean askedBack,
+
+            @Schema(description = "Whether a decision is on its way to the chain")
+            boolean recording,
+
+            @Schema(description = "What the caller can decide now")
+            List<DeliveryDecision> decisions,
+
+            @Schema(description = "Milliseconds since 1970") long time) {
         static DeliveryReport of(ReportedPieces line) {
-            return new DeliveryReport(line.report(), line.kind(), line.byUs(), line.partner(), line.ref(), line.first(), line.last(), line.count(), line.unit(),
-                    line.state(), line.state().isOpen(), line.askedBack(), line.recording(), List.copyOf(line.decisions()), line.reportedAt());
+            return new DeliveryReport(
+                    line.report(),
+                    line.kind(),
+                    line.byUs(),
+                    line.partner(),
+                    line.ref(),
+                    line.first(),
+                    line.last(),
+                    line.count(),
+                    line.unit(),
+                    line.state(),
+                    line.state().isOpen(),
+                    line.askedBack(),
+                    line.recording(),
+                    List.copyOf(line.decisions()),
+                    line.reportedAt());
         }
     }
 
-    public record SettlementRequest(String report, @Schema(description = "One of the report's decisions") String decision, Optional<String> region, Optional<String> city) implements PlaceFields {}
+    public record SettlementRequest(
+            String report,
+
+            @Schema(description = "One of the report's decisions")
+            String decision,
+
+            Optional<String> region,
+            Optional<String> city)
+            implements PlaceFields {}
 
     public record SettlementAnswer(DeliveryDecision done, int items, List<Long> submissions) {}
 
@@ -52,7 +94,10 @@ public class DeliveryReportsResource {
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
-    @Operation(operationId = "listDeliveryReports", summary = "List missing and damaged pieces", description = "Open reports come first.")
+    @Operation(
+            operationId = "listDeliveryReports",
+            summary = "List missing and damaged pieces",
+            description = "Open reports come first.")
     public List<DeliveryReport> all() {
         return settling.all().stream().map(DeliveryReport::of).toList();
     }
@@ -68,11 +113,16 @@ public class DeliveryReportsResource {
         DeliveryDecision decision = Arrays.stream(DeliveryDecision.values())
                 .filter(one -> one.name().equals(named))
                 .findFirst()
-                .orElseThrow(() -> Requests.wrongForm("decision", "one of " + Arrays.toString(DeliveryDecision.values())));
+                .orElseThrow(
+                        () -> Requests.wrongForm("decision", "one of " + Arrays.toString(DeliveryDecision.values())));
         return switch (settling.settle(request.report(), decision, request.where())) {
-            case SettlingDeliveries.Settled settled -> Response.ok(new SettlementAnswer(settled.done(), settled.items(), settled.outboxIds())).build();
-            case SettlingDeliveries.NotSettled not when not.code().equals(SettlingDeliveries.UNKNOWN) -> throw Requests.notFound();
-            case SettlingDeliveries.NotSettled not -> Answers.refused("NOT_DECIDED", "Nothing was decided", List.of(Answers.Fault.of("", not.code())));
+            case SettlingDeliveries.Settled settled ->
+                Response.ok(new SettlementAnswer(settled.done(), settled.items(), settled.outboxIds()))
+                        .build();
+            case SettlingDeliveries.NotSettled not
+            when not.code().equals(SettlingDeliveries.UNKNOWN) -> throw Requests.notFound();
+            case SettlingDeliveries.NotSettled not ->
+                Answers.refused("NOT_DECIDED", "Nothing was decided", List.of(Answers.Fault.of("", not.code())));
         };
     }
 }

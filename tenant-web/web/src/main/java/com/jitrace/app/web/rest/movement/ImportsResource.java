@@ -1,21 +1,16 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.web.rest.Answers;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.WrittenTime;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -30,6 +25,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Imports of movements: POST the file for a dry run, correct faulty cells, and commit it once. */
@@ -38,11 +38,22 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class ImportsResource {
-    public record ImportReceipt(String id, String act, String sha256, int items, @Schema(description = "Whether it had been recorded before") boolean again, List<Long> submissions) {}
+    public record ImportReceipt(
+            String id,
+            String act,
+            String sha256,
+            int items,
+
+            @Schema(description = "Whether it had been recorded before")
+            boolean again,
+
+            List<Long> submissions) {}
 
     public record ImportCell(int row, String field, String value) {}
 
-    public record ImportCommit(@Schema(description = "Skips the rows with a fault") Optional<Boolean> leaveOut) {}
+    public record ImportCommit(
+            @Schema(description = "Skips the rows with a fault")
+            Optional<Boolean> leaveOut) {}
 
     @Inject
     private ImportingMovements importing;
@@ -51,26 +62,48 @@ public class ImportsResource {
     @Consumes({"text/csv", Requests.WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
-    @Operation(operationId = "readImport", summary = "Make the dry run of a CSV or XLSX file", description = "The names in the header identify the columns.")
-    @APIResponse(responseCode = "201", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
-    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    @Operation(
+            operationId = "readImport",
+            summary = "Make the dry run of a CSV or XLSX file",
+            description = "The names in the header identify the columns.")
+    @APIResponse(
+            responseCode = "201",
+            description = "The dry run",
+            content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "The file is recorded",
+            content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response read(
-            @Parameter(description = "ship, receive, sell, return, release or pack") @QueryParam("act") @Nullable String act, @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable String zone, byte[] file) {
+            @Parameter(description = "ship, receive, sell, return, release or pack") @QueryParam("act") @Nullable
+                    String act,
+            @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
+                    String zone,
+            byte[] file) {
         ImportingMovements.Outcome outcome = importing.read(
                 Optional.ofNullable(act).orElse(""),
                 file,
                 WrittenTime.zone(zone == null ? "" : zone)
-                        .orElseThrow(() -> Requests.refuse("FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
+                        .orElseThrow(() -> Requests.refuse(
+                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
         return outcome instanceof ImportingMovements.DryRun run
-                ? Response.created(address(run.id())).entity(ImportDryRun.of(run)).build()
+                ? Response.created(address(run.id()))
+                        .entity(ImportDryRun.of(run))
+                        .build()
                 : answer(outcome);
     }
 
     @GET
     @Path("{id}")
     @Operation(operationId = "getImport", summary = "Get a file's rows and faults")
-    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
-    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "The dry run",
+            content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "The file is recorded",
+            content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response look(@PathParam("id") String id) {
         return answer(importing.look(id));
     }
@@ -79,9 +112,18 @@ public class ImportsResource {
     @Path("{id}/columns")
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "assignImportColumns", summary = "Say which column is what", description = "The body names each field with the number of its column, counted from 0.")
-    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
-    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    @Operation(
+            operationId = "assignImportColumns",
+            summary = "Say which column is what",
+            description = "The body names each field with the number of its column, counted from 0.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The dry run",
+            content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "The file is recorded",
+            content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response map(@PathParam("id") String id, Map<String, Integer> columns) {
         return answer(importing.map(id, columns));
     }
@@ -91,8 +133,14 @@ public class ImportsResource {
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "changeImportCell", summary = "Change one cell")
-    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
-    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "The dry run",
+            content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "The file is recorded",
+            content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response mend(@PathParam("id") String id, ImportCell cell) {
         return answer(importing.mend(id, List.of(new ImportingMovements.Cell(cell.row(), cell.field(), cell.value()))));
     }
@@ -100,7 +148,10 @@ public class ImportsResource {
     @GET
     @Path("{id}/bad-rows.csv")
     @Produces("text/csv")
-    @Operation(operationId = "getBadImportRows", summary = "Get the rows with faults", description = "After the commit, these are the rows that were left out.")
+    @Operation(
+            operationId = "getBadImportRows",
+            summary = "Get the rows with faults",
+            description = "After the commit, these are the rows that were left out.")
     public String badRows(@PathParam("id") String id) {
         return importing.badRows(id, ImportDryRun::problem).orElseThrow(Requests::notFound);
     }
@@ -110,20 +161,34 @@ public class ImportsResource {
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "commitImport", summary = "Record a file's rows")
-    @APIResponse(responseCode = "200", description = "The dry run", content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
-    @APIResponse(responseCode = "202", description = "The file is recorded", content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "The dry run",
+            content = @Content(schema = @Schema(implementation = ImportDryRun.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "The file is recorded",
+            content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response commit(@PathParam("id") String id, ImportCommit request) {
         return answer(importing.commit(id, request.leaveOut().orElse(false)));
     }
 
     private static Response answer(ImportingMovements.Outcome outcome) {
         return switch (outcome) {
-            case ImportingMovements.DryRun run -> Response.ok(ImportDryRun.of(run)).build();
+            case ImportingMovements.DryRun run ->
+                Response.ok(ImportDryRun.of(run)).build();
             case ImportingMovements.Receipt receipt ->
-                Response.accepted(new ImportReceipt(receipt.id(), receipt.act(), receipt.fileHash(), receipt.items(), receipt.again(), receipt.submissions()))
+                Response.accepted(new ImportReceipt(
+                                receipt.id(),
+                                receipt.act(),
+                                receipt.fileHash(),
+                                receipt.items(),
+                                receipt.again(),
+                                receipt.submissions()))
                         .location(address(receipt.id()))
                         .build();
-            case ImportingMovements.NotTaken not when not.code().equals("movements.unknown") -> throw Requests.notFound();
+            case ImportingMovements.NotTaken not
+            when not.code().equals("movements.unknown") -> throw Requests.notFound();
             case ImportingMovements.NotTaken not -> Answers.notImported(not.code(), not.why());
         };
     }

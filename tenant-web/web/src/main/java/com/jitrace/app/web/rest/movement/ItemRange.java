@@ -1,16 +1,32 @@
 package com.jitrace.app.web.rest.movement;
 
-import java.util.List;
 import com.jitrace.app.goods.custody.GoodsAtHand;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 @Schema(description = "Neighbouring items of a batch that are in the same state")
 public record ItemRange(
-        String batch, int first, int last, int count, String status, @Schema(description = "The region where they were last recorded") String place,
-        @Schema(description = "The case or pallet that they are in, or empty") String unit, String sscc,
+        String batch,
+        int first,
+        int last,
+        int count,
+        String status,
+
+        @Schema(description = "The region where they were last recorded")
+        String place,
+
+        @Schema(description = "The case or pallet that they are in, or empty")
+        String unit,
+
+        String sscc,
         @Schema(description = "Under way: the addressee") Optional<String> to,
-        @Schema(description = "Under way: when they left, in milliseconds since 1970") Optional<Long> since,
-        @Schema(description = "Under way: whether they take longer than usual") Optional<Boolean> late) {
+
+        @Schema(description = "Under way: when they left, in milliseconds since 1970")
+        Optional<Long> since,
+
+        @Schema(description = "Under way: whether they take longer than usual")
+        Optional<Boolean> late) {
     static List<ItemRange> of(List<GoodsAtHand.Lot> lots) {
         return lots.stream().map(lot -> of(lot, Optional.empty())).toList();
     }
@@ -20,7 +36,17 @@ public record ItemRange(
     }
 
     private static ItemRange of(GoodsAtHand.Lot lot, Optional<GoodsAtHand.UnderWay> sent) {
-        return new ItemRange(lot.ref(), lot.first(), lot.last(), lot.count(), lot.status(), lot.place(), lot.unit(), lot.sscc(),
-                sent.map(GoodsAtHand.UnderWay::to), sent.map(GoodsAtHand.UnderWay::since), sent.map(GoodsAtHand.UnderWay::late));
+        return new ItemRange(
+                lot.ref(),
+                lot.first(),
+                lot.last(),
+                lot.count(),
+                lot.status(),
+                lot.place(),
+                lot.unit(),
+                lot.sscc(),
+                sent.map(GoodsAtHand.UnderWay::to),
+                sent.map(GoodsAtHand.UnderWay::since),
+                sent.map(GoodsAtHand.UnderWay::late));
     }
 }

@@ -1,16 +1,17 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.outcome.Recorded;
-import java.util.List;
-import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.NamingRefusedCodes;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Answers;
 import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import jakarta.inject.Inject;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.AnswerLanguage;
+
 /** Answers a movement; a refusal names the request's codes that it is about. */
 @Dependent
 class MovementAnswers {

@@ -1,23 +1,71 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.web.rest.GoodsFields;
+import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
-import java.util.Set;
-import java.util.List;
 import jakarta.json.JsonValue;
 import java.util.HashSet;
-import com.jitrace.app.web.rest.GoodsFields;
+import java.util.List;
 import java.util.Optional;
-import com.jitrace.app.web.rest.HasAlternatives;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The bodies of movements. Each names its goods and its place. */
 public sealed interface MovementRequest extends GoodsFields, PlaceFields, HasAlternatives {
-    record ReleaseRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city, @Schema(description = "The production lot that the items belong to") Optional<String> lot) implements MovementRequest {}
+    record ReleaseRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
 
-    record ShipmentRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city, @Schema(description = "The addressee's party, from /partners or /work") String to) implements MovementRequest {}
+            @Schema(description = "The production lot that the items belong to")
+            Optional<String> lot)
+            implements MovementRequest {}
 
-    record ReceiptRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city, @Schema(type = SchemaType.BOOLEAN, implementation = Boolean.class, description = "If sent, the codes are a count of the delivery: expected pieces are received, differences are stored") Optional<JsonValue> count, @Schema(description = "With count: damaged pieces to report to the sender; codes, units, or items like 7F3KQ 4-9") Optional<List<String>> damaged, @Schema(description = "With count: missing pieces to report to the sender") Optional<List<String>> missing, @Schema(description = "With count: also record surplus items on the chain") Optional<Boolean> observe) implements MovementRequest {
+    record ShipmentRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(description = "The addressee's party, from /partners or /work")
+            String to)
+            implements MovementRequest {}
+
+    record ReceiptRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(
+                    type = SchemaType.BOOLEAN,
+                    implementation = Boolean.class,
+                    description =
+                            "If sent, the codes are a count of the delivery: expected pieces are received, differences are stored")
+            Optional<JsonValue> count,
+
+            @Schema(
+                    description =
+                            "With count: damaged pieces to report to the sender; codes, units, or items like 7F3KQ 4-9")
+            Optional<List<String>> damaged,
+
+            @Schema(description = "With count: missing pieces to report to the sender")
+            Optional<List<String>> missing,
+
+            @Schema(description = "With count: also record surplus items on the chain")
+            Optional<Boolean> observe)
+            implements MovementRequest {
         @Override
         public Set<String> unused(Set<String> sent) {
             Set<String> unused = new HashSet<>(MovementRequest.super.unused(sent));
@@ -26,13 +74,60 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, HasAlt
         }
     }
 
-    record SaleRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city, @Schema(oneOf = {Long.class, String.class}, implementation = Object.class, description = "When it was sold, within the last 71 hours: milliseconds since 1970, or ISO 8601") Optional<JsonValue> at) implements MovementRequest {}
+    record SaleRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
 
-    record ReturnRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city) implements MovementRequest {}
+            @Schema(
+                    oneOf = {Long.class, String.class},
+                    implementation = Object.class,
+                    description = "When it was sold, within the last 71 hours: milliseconds since 1970, or ISO 8601")
+            Optional<JsonValue> at)
+            implements MovementRequest {}
 
-    record PackingRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city, @Schema(description = "An existing unit; without it a new one is made") Optional<String> into, @Schema(description = "The SSCC on the new unit's label") Optional<String> sscc) implements MovementRequest {}
+    record ReturnRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city)
+            implements MovementRequest {}
 
-    record UnpackingRequest(Optional<List<String>> codes, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> region, Optional<String> city, @Schema(description = "The unit that directly contains the items or the inner unit") String from) implements MovementRequest {}
+    record PackingRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(description = "An existing unit; without it a new one is made")
+            Optional<String> into,
+
+            @Schema(description = "The SSCC on the new unit's label")
+            Optional<String> sscc)
+            implements MovementRequest {}
+
+    record UnpackingRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(description = "The unit that directly contains the items or the inner unit")
+            String from)
+            implements MovementRequest {}
 
     @Override
     default Set<String> unused(Set<String> sent) {

@@ -1,45 +1,45 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.recording.PlaceInput;
-import java.util.List;
-import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.goods.movement.CorrectRecord;
-import java.time.Clock;
-import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.goods.movement.ShipGoods;
-import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.web.rest.Requests;
-import jakarta.ws.rs.core.Response;
-import com.jitrace.app.goods.movement.SellGoods;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.goods.movement.ReturnGoods;
-import jakarta.ws.rs.POST;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Answers;
-import jakarta.inject.Inject;
-import java.util.Optional;
-import com.jitrace.app.goods.movement.UnpackGoods;
 import com.jitrace.app.goods.movement.PackGoods;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.ReleaseGoods;
-import jakarta.ws.rs.Consumes;
+import com.jitrace.app.goods.movement.ReturnGoods;
+import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.UnpackGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.PlaceFields;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.movement.MovementRequest.PackingRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.ReleaseRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.SaleRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.ShipmentRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.UnpackingRequest;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.web.rest.movement.MovementRequest.ReleaseRequest;
-import com.jitrace.app.web.rest.movement.MovementRequest.ShipmentRequest;
-import com.jitrace.app.web.rest.movement.MovementRequest.SaleRequest;
-import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
-import com.jitrace.app.web.rest.movement.MovementRequest.PackingRequest;
-import com.jitrace.app.web.rest.movement.MovementRequest.UnpackingRequest;
-import com.jitrace.app.organisation.account.Scope;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.BeanParam;
-import jakarta.ws.rs.Produces;
 
 /** Movements of items: each request becomes one command. */
 @Path("")
@@ -48,9 +48,20 @@ import jakarta.ws.rs.Produces;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class MovementsResource {
-    public record CorrectionRequest(@Schema(description = "The submission to take back") long submission, Optional<String> region, Optional<String> city) implements PlaceFields {}
+    public record CorrectionRequest(
+            @Schema(description = "The submission to take back")
+            long submission,
 
-    public record PackingAnswer(@Schema(description = "The id of the case or pallet") String unit, int items, List<Long> submissions) {}
+            Optional<String> region,
+            Optional<String> city)
+            implements PlaceFields {}
+
+    public record PackingAnswer(
+            @Schema(description = "The id of the case or pallet")
+            String unit,
+
+            int items,
+            List<Long> submissions) {}
 
     @Inject
     private RecordingMovements movements;
@@ -68,7 +79,10 @@ public class MovementsResource {
     @Operation(operationId = "releaseGoods", summary = "Release goods for sale")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response release(ReleaseRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(movements.record(new ReleaseGoods(request.selection(), request.lot(), request.where())), request.codes(), language);
+        return answers.of(
+                movements.record(new ReleaseGoods(request.selection(), request.lot(), request.where())),
+                request.codes(),
+                language);
     }
 
     @POST
@@ -78,17 +92,24 @@ public class MovementsResource {
     @Operation(operationId = "shipGoods", summary = "Ship goods to a partner")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response ship(ShipmentRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(movements.record(new ShipGoods(request.selection(), request.to(), request.where())), request.codes(), language);
+        return answers.of(
+                movements.record(new ShipGoods(request.selection(), request.to(), request.where())),
+                request.codes(),
+                language);
     }
 
     @POST
     @Path("sales")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "sellGoods", summary = "Sell goods", description = "The region is required, because consumers see where an item was sold.")
+    @Operation(
+            operationId = "sellGoods",
+            summary = "Sell goods",
+            description = "The region is required, because consumers see where an item was sold.")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response sell(SaleRequest request, @BeanParam AnswerLanguage language) {
         Selection goods = request.selection();
-        PlaceInput where = request.where().orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
+        PlaceInput where = request.where()
+                .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
         long at = request.at().map(time -> Requests.time(time, "at", now)).orElse(now);
         return answers.of(movements.record(new SellGoods(goods, where, Optional.of(at))), request.codes(), language);
@@ -100,7 +121,8 @@ public class MovementsResource {
     @Operation(operationId = "returnGoods", summary = "Take back a sale")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(movements.record(new ReturnGoods(request.selection(), request.where())), request.codes(), language);
+        return answers.of(
+                movements.record(new ReturnGoods(request.selection(), request.where())), request.codes(), language);
     }
 
     @POST
@@ -109,7 +131,10 @@ public class MovementsResource {
     @Operation(operationId = "packGoods", summary = "Pack goods into a case or pallet")
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response pack(PackingRequest request, @BeanParam AnswerLanguage language) {
-        return packed(movements.record(new PackGoods(request.selection(), request.into(), request.sscc(), request.where())), request, language);
+        return packed(
+                movements.record(new PackGoods(request.selection(), request.into(), request.sscc(), request.where())),
+                request,
+                language);
     }
 
     @POST
@@ -118,7 +143,10 @@ public class MovementsResource {
     @Operation(operationId = "unpackGoods", summary = "Take goods out of a case or pallet")
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response unpack(UnpackingRequest request, @BeanParam AnswerLanguage language) {
-        return packed(movements.record(new UnpackGoods(request.selection(), request.from(), request.where())), request, language);
+        return packed(
+                movements.record(new UnpackGoods(request.selection(), request.from(), request.where())),
+                request,
+                language);
     }
 
     @POST
@@ -127,13 +155,16 @@ public class MovementsResource {
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response correct(CorrectionRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(movements.record(new CorrectRecord(request.submission(), request.where())), Optional.empty(), language);
+        return answers.of(
+                movements.record(new CorrectRecord(request.submission(), request.where())), Optional.empty(), language);
     }
 
     private Response packed(Recorded outcome, MovementRequest request, AnswerLanguage language) {
         if (outcome instanceof Recorded.Waiting waiting) {
             long submission = waiting.outboxIds().getFirst();
-            return Answers.accepted(new PackingAnswer(waiting.unit().orElseThrow().id(), waiting.items(), List.of(submission)), submission);
+            return Answers.accepted(
+                    new PackingAnswer(waiting.unit().orElseThrow().id(), waiting.items(), List.of(submission)),
+                    submission);
         }
         return answers.of(outcome, request.codes(), language);
     }

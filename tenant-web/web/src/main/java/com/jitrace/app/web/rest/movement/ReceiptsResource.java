@@ -1,32 +1,32 @@
 package com.jitrace.app.web.rest.movement;
 
-import java.util.List;
-import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.web.rest.Requests;
-import jakarta.ws.rs.core.Response;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import jakarta.ws.rs.POST;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Answers;
-import jakarta.inject.Inject;
-import java.util.Optional;
+import com.jitrace.app.goods.delivery.DeliveryComparison;
 import com.jitrace.app.goods.delivery.ReceivingGoods;
 import com.jitrace.app.goods.movement.ReceiveGoods;
+import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Recorded;
-import jakarta.ws.rs.Consumes;
-import com.jitrace.app.goods.delivery.DeliveryComparison;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.AnswerLanguage;
-import jakarta.ws.rs.BeanParam;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReceiptRequest;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Receiving deliveries, with or without counting them. */
 @Path("")
@@ -38,11 +38,21 @@ public class ReceiptsResource {
     public record ReceiptAnswer(
             List<Long> submissions,
             int items,
-            @Schema(description = "With count: how many pieces were reported to the sender") Optional<Integer> reported) {}
 
-    public record DeliveryCount(@Schema(description = "The scanned codes and SSCCs") List<String> codes, Optional<List<String>> damaged) {}
+            @Schema(description = "With count: how many pieces were reported to the sender")
+            Optional<Integer> reported) {}
 
-    public record DeliveryDifferences(@Schema(description = "How many expected items were scanned") int there, List<DeliveryDifference> differences) {}
+    public record DeliveryCount(
+            @Schema(description = "The scanned codes and SSCCs")
+            List<String> codes,
+
+            Optional<List<String>> damaged) {}
+
+    public record DeliveryDifferences(
+            @Schema(description = "How many expected items were scanned")
+            int there,
+
+            List<DeliveryDifference> differences) {}
 
     public record DeliveryDifference(DeliveryComparison.Kind kind, String subject, int items) {}
 
@@ -60,11 +70,15 @@ public class ReceiptsResource {
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "receiveGoods", summary = "Receive goods")
     @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
-    @APIResponse(responseCode = "200", description = "Pieces were only reported, and nothing is sent to the chain", content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "Pieces were only reported, and nothing is sent to the chain",
+            content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
     public Response receive(ReceiptRequest request, @BeanParam AnswerLanguage language) {
         if (request.count().isEmpty()) {
             return switch (movements.record(new ReceiveGoods(request.selection(), request.where()))) {
-                case Recorded.Waiting waiting -> received(new ReceiptAnswer(waiting.outboxIds(), waiting.items(), Optional.empty()));
+                case Recorded.Waiting waiting ->
+                    received(new ReceiptAnswer(waiting.outboxIds(), waiting.items(), Optional.empty()));
                 case Recorded.NotRecorded refused -> answers.of(refused, request.codes(), language);
             };
         }
@@ -74,8 +88,10 @@ public class ReceiptsResource {
                 request.missing().orElse(List.of()),
                 request.observe().orElse(false));
         return switch (receiving.receive(count, request.where())) {
-            case ReceivingGoods.Received received -> received(new ReceiptAnswer(received.outboxIds(), received.items(), Optional.of(received.reported())));
-            case ReceivingGoods.NotReceived refused -> answers.of(new Recorded.NotRecorded(refused.refusals()), request.codes(), language);
+            case ReceivingGoods.Received received ->
+                received(new ReceiptAnswer(received.outboxIds(), received.items(), Optional.of(received.reported())));
+            case ReceivingGoods.NotReceived refused ->
+                answers.of(new Recorded.NotRecorded(refused.refusals()), request.codes(), language);
         };
     }
 
@@ -88,11 +104,17 @@ public class ReceiptsResource {
     @POST
     @Path("receipts/comparisons")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "compareDelivery", summary = "Compare a delivery with what was shipped", description = "Records nothing.")
+    @Operation(
+            operationId = "compareDelivery",
+            summary = "Compare a delivery with what was shipped",
+            description = "Records nothing.")
     public DeliveryDifferences compare(DeliveryCount request) {
-        DeliveryComparison comparison = receiving.compare(request.codes(), request.damaged().orElse(List.of()));
-        return new DeliveryDifferences(comparison.count(), comparison.differences().stream()
-                .map(one -> new DeliveryDifference(one.kind(), one.subject(), one.items()))
-                .toList());
+        DeliveryComparison comparison =
+                receiving.compare(request.codes(), request.damaged().orElse(List.of()));
+        return new DeliveryDifferences(
+                comparison.count(),
+                comparison.differences().stream()
+                        .map(one -> new DeliveryDifference(one.kind(), one.subject(), one.items()))
+                        .toList());
     }
 }

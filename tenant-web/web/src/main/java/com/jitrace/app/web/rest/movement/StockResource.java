@@ -1,24 +1,24 @@
 package com.jitrace.app.web.rest.movement;
 
-import jakarta.ws.rs.BeanParam;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.goods.custody.GoodsAtHand;
 import com.jitrace.app.goods.delivery.ReceivingGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Goods that this organisation holds, expects and has sent; units by id or SSCC. */
 @Path("")
@@ -29,12 +29,38 @@ public class StockResource {
     public record Stock(List<ItemRange> stock, List<ItemRange> incoming, List<ItemRange> underWay) {}
 
     @Schema(description = "A case or pallet")
-    public record UnitAnswer(String unit, String sscc, @Schema(description = "The party that holds it") String custodian, @Schema(description = "The party that it is on its way to, or empty") String addressee,
-            @Schema(description = "The unit that it is in, or empty") String inside, int items, List<ItemRange> contents, @Schema(description = "The units in it") List<String> units, List<UnitStep> journey) {}
+    public record UnitAnswer(
+            String unit,
+            String sscc,
+            @Schema(description = "The party that holds it") String custodian,
 
-    public record UnitStep(String act, String by, String to, String region, @Schema(description = "Milliseconds since 1970") long time, @Schema(description = "Its position in the chain's log") long entry) {}
+            @Schema(description = "The party that it is on its way to, or empty")
+            String addressee,
 
-    public record StoredDiscrepancy(String kind, String subject, int items, String decided, @Schema(description = "Milliseconds since 1970") long time) {}
+            @Schema(description = "The unit that it is in, or empty")
+            String inside,
+
+            int items,
+            List<ItemRange> contents,
+            @Schema(description = "The units in it") List<String> units,
+            List<UnitStep> journey) {}
+
+    public record UnitStep(
+            String act,
+            String by,
+            String to,
+            String region,
+            @Schema(description = "Milliseconds since 1970") long time,
+
+            @Schema(description = "Its position in the chain's log")
+            long entry) {}
+
+    public record StoredDiscrepancy(
+            String kind,
+            String subject,
+            int items,
+            String decided,
+            @Schema(description = "Milliseconds since 1970") long time) {}
 
     @Inject
     private GoodsAtHand goods;
@@ -44,15 +70,22 @@ public class StockResource {
 
     @GET
     @Path("stock")
-    @Operation(operationId = "getStock", summary = "List goods in stock, incoming and under way", description = "Each list has up to 500 rows. For filters, see /goods.")
+    @Operation(
+            operationId = "getStock",
+            summary = "List goods in stock, incoming and under way",
+            description = "Each list has up to 500 rows. For filters, see /goods.")
     @APIResponseSchema(value = Stock.class, responseCode = "200")
     public Response stock(@BeanParam Slice slice) {
         int rowsMax = GoodsAtHand.ROWS_MAX;
         Stock all = new Stock(
                 ItemRange.of(slice.read(rowsMax, goods::stock)),
                 ItemRange.of(slice.read(rowsMax, goods::incoming)),
-                slice.read(rowsMax, goods::underWay).stream().map(ItemRange::underWay).toList());
-        int longest = Math.max(all.stock().size(), Math.max(all.incoming().size(), all.underWay().size()));
+                slice.read(rowsMax, goods::underWay).stream()
+                        .map(ItemRange::underWay)
+                        .toList());
+        int longest = Math.max(
+                all.stock().size(),
+                Math.max(all.incoming().size(), all.underWay().size()));
         return slice.answer(rowsMax, all, longest);
     }
 
@@ -61,10 +94,23 @@ public class StockResource {
     @Operation(operationId = "getUnit", summary = "Get a case or pallet")
     public UnitAnswer unit(@Parameter(description = "Its id or SSCC") @PathParam("id") String id) {
         GoodsAtHand.UnitView view = goods.unit(id).orElseThrow(Requests::notFound);
-        return new UnitAnswer(view.unit().id(), view.sscc(), view.unit().custody().custodian(), view.unit().custody().addressee(), view.unit().inside(),
-                view.count(), ItemRange.of(view.contents()), view.units(),
+        return new UnitAnswer(
+                view.unit().id(),
+                view.sscc(),
+                view.unit().custody().custodian(),
+                view.unit().custody().addressee(),
+                view.unit().inside(),
+                view.count(),
+                ItemRange.of(view.contents()),
+                view.units(),
                 view.journey().stream()
-                        .map(step -> new UnitStep(step.act(), step.author(), step.toParty(), view.region(step), step.blockTime(), step.leafIndex()))
+                        .map(step -> new UnitStep(
+                                step.act(),
+                                step.author(),
+                                step.toParty(),
+                                view.region(step),
+                                step.blockTime(),
+                                step.leafIndex()))
                         .toList());
     }
 
@@ -73,7 +119,8 @@ public class StockResource {
     @Operation(operationId = "listDiscrepancies", summary = "List differences found in deliveries")
     public List<StoredDiscrepancy> discrepancies() {
         return receiving.discrepancies().stream()
-                .map(one -> new StoredDiscrepancy(one.kind(), one.subject(), one.items(), one.decided(), one.createdAt()))
+                .map(one ->
+                        new StoredDiscrepancy(one.kind(), one.subject(), one.items(), one.decided(), one.createdAt()))
                 .toList();
     }
 }

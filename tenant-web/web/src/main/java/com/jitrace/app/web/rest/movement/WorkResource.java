@@ -1,8 +1,5 @@
 package com.jitrace.app.web.rest.movement;
 
-import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -13,6 +10,9 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** What the app must know of a signed-in person before the network is gone. */
 @Path("work")
@@ -20,7 +20,13 @@ import jakarta.ws.rs.Produces;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class WorkResource {
-    public record Workplace(String account, String name, String organisation, @Schema(description = "To whom the caller can ship") List<Receiver> receivers) {}
+    public record Workplace(
+            String account,
+            String name,
+            String organisation,
+
+            @Schema(description = "To whom the caller can ship")
+            List<Receiver> receivers) {}
 
     public record Receiver(String party, String name) {}
 
@@ -34,7 +40,12 @@ public class WorkResource {
     @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
     public Workplace read() {
         SignedIn who = user.required();
-        return new Workplace(who.accountId(), who.displayName(), who.organisationName(),
-                partners.addressees(who.organisation()).stream().map(one -> new Receiver(one.party(), one.name())).toList());
+        return new Workplace(
+                who.accountId(),
+                who.displayName(),
+                who.organisationName(),
+                partners.addressees(who.organisation()).stream()
+                        .map(one -> new Receiver(one.party(), one.name()))
+                        .toList());
     }
 }

@@ -47,10 +47,20 @@ public class ApplicationsResource {
             @Schema(description = "Of the company") String legalName,
             @Schema(description = "The name for consumers") String displayName,
             @Schema(description = "The brand's own") String domain,
-            @Schema(description = "GS1 company prefixes, separated by blanks") String prefixes,
-            @Schema(description = "The first administrator's name") String contact,
-            @Schema(description = "The first administrator's sign-in name") String login,
-            @Schema(description = "How many codes the brand asks for") @Max(value = OperatorResource.NUMBER_MAX, message = "at most {value}") long codes,
+
+            @Schema(description = "GS1 company prefixes, separated by blanks")
+            String prefixes,
+
+            @Schema(description = "The first administrator's name")
+            String contact,
+
+            @Schema(description = "The first administrator's sign-in name")
+            String login,
+
+            @Schema(description = "How many codes the brand asks for")
+            @Max(value = OperatorResource.NUMBER_MAX, message = "at most {value}")
+            long codes,
+
             Optional<String> mail,
             Optional<String> language)
             implements MailFields, HasAlternatives {
@@ -62,15 +72,25 @@ public class ApplicationsResource {
 
     public record ApplicationReceipt(
             String reference,
-            @Schema(description = "To be published at the domain, as the applicant's page explains") String token,
-            @Schema(description = "The applicant's secret; it cannot be shown again") String key,
-            @Schema(description = "The address of the applicant's page") String page) {}
+
+            @Schema(description = "To be published at the domain, as the applicant's page explains")
+            String token,
+
+            @Schema(description = "The applicant's secret; it cannot be shown again")
+            String key,
+
+            @Schema(description = "The address of the applicant's page")
+            String page) {}
 
     public record ApplicationProgress(
             String reference,
             FollowingApplication.Stage stage,
-            @Schema(description = "How many operators have signed the admission") int signed,
-            @Schema(description = "How many operators must sign") int needed) {}
+
+            @Schema(description = "How many operators have signed the admission")
+            int signed,
+
+            @Schema(description = "How many operators must sign")
+            int needed) {}
 
     public record ApplicationAnswer(
             String id,
@@ -78,22 +98,48 @@ public class ApplicationsResource {
             String legalName,
             String displayName,
             String domain,
-            @Schema(description = "GS1 company prefixes, separated by blanks") String prefixes,
-            @Schema(description = "How many codes the brand asks for") long codes,
+
+            @Schema(description = "GS1 company prefixes, separated by blanks")
+            String prefixes,
+
+            @Schema(description = "How many codes the brand asks for")
+            long codes,
+
             Application.State state,
-            @Schema(description = "How the domain was validated, or empty") String provedBy,
-            @Schema(description = "When the domain was validated, in milliseconds since 1970, or 0") long provedAt) {
+
+            @Schema(description = "How the domain was validated, or empty")
+            String provedBy,
+
+            @Schema(description = "When the domain was validated, in milliseconds since 1970, or 0")
+            long provedAt) {
 
         static ApplicationAnswer of(Application one) {
             return new ApplicationAnswer(
-                    one.id(), one.reference(), one.legalName(), one.displayName(), one.domain(), one.prefixes(), one.codes(), one.state(), one.provedBy(), one.provedAt());
+                    one.id(),
+                    one.reference(),
+                    one.legalName(),
+                    one.displayName(),
+                    one.domain(),
+                    one.prefixes(),
+                    one.codes(),
+                    one.state(),
+                    one.provedBy(),
+                    one.provedAt());
         }
     }
 
     public record BrandAdmission(
-            @Schema(description = "How many codes the first licence allows") @Min(value = 1, message = "at least {value}") @Max(value = BrandRequest.CODES_MAX, message = "at most {value}") long codes,
-            @Schema(description = "The licence's end, in milliseconds since 1970") @Max(value = OperatorResource.NUMBER_MAX, message = "at most {value}") long until,
-            @Schema(description = "Must be true: the operator has seen the brand's GS1 licence") Optional<Boolean> licenceSeen) {}
+            @Schema(description = "How many codes the first licence allows")
+            @Min(value = 1, message = "at least {value}")
+            @Max(value = BrandRequest.CODES_MAX, message = "at most {value}")
+            long codes,
+
+            @Schema(description = "The licence's end, in milliseconds since 1970")
+            @Max(value = OperatorResource.NUMBER_MAX, message = "at most {value}")
+            long until,
+
+            @Schema(description = "Must be true: the operator has seen the brand's GS1 licence")
+            Optional<Boolean> licenceSeen) {}
 
     @Inject
     private Applying applying;
@@ -112,7 +158,10 @@ public class ApplicationsResource {
 
     @POST
     @Consumes("application/json")
-    @Operation(operationId = "applyAsBrand", summary = "Apply as a brand", description = "A few in a quarter of an hour for each address prefix.")
+    @Operation(
+            operationId = "applyAsBrand",
+            summary = "Apply as a brand",
+            description = "A few in a quarter of an hour for each address prefix.")
     @APIResponseSchema(value = ApplicationReceipt.class, responseCode = "201")
     public Response apply(ApplicationRequest request) {
         long wait = rateLimits.apply(ClientAddress.of(http));
@@ -140,7 +189,11 @@ public class ApplicationsResource {
         }
         Applying.Applied applied = (Applying.Applied) outcome;
         return Response.status(Response.Status.CREATED)
-                .entity(new ApplicationReceipt(applied.reference(), applied.token(), applied.key(), "/console/application.xhtml?key=" + applied.key()))
+                .entity(new ApplicationReceipt(
+                        applied.reference(),
+                        applied.token(),
+                        applied.key(),
+                        "/console/application.xhtml?key=" + applied.key()))
                 .build();
     }
 
@@ -149,7 +202,8 @@ public class ApplicationsResource {
     @Operation(operationId = "followApplication", summary = "Get the progress of one's own application")
     public ApplicationProgress follow(@PathParam("key") String key) {
         FollowingApplication.Standing standing = following.look(key).orElseThrow(Requests::notFound);
-        return new ApplicationProgress(standing.application().reference(), standing.stage(), standing.signed(), standing.needed());
+        return new ApplicationProgress(
+                standing.application().reference(), standing.stage(), standing.signed(), standing.needed());
     }
 
     @GET
@@ -174,7 +228,10 @@ public class ApplicationsResource {
     @Operation(operationId = "proposeBrand", summary = "Propose to admit a brand")
     @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
     public Response propose(@PathParam("id") String id, BrandAdmission request) {
-        return ProposalsResource.answer(judging.propose(id, new Admission.Grant(request.codes(), request.until()), request.licenceSeen().orElse(false)));
+        return ProposalsResource.answer(judging.propose(
+                id,
+                new Admission.Grant(request.codes(), request.until()),
+                request.licenceSeen().orElse(false)));
     }
 
     @POST

@@ -31,13 +31,27 @@ public class OperatorResource {
     /** The largest whole number that a signed entry can hold. */
     static final long NUMBER_MAX = 9_007_199_254_740_991L;
 
-    public record OrganisationAnswer(String id, Organisation.Kind kind, String name, @Schema(description = "A brand's validated domain; else empty") String domain) {}
+    public record OrganisationAnswer(
+            String id,
+            Organisation.Kind kind,
+            String name,
+
+            @Schema(description = "A brand's validated domain; else empty")
+            String domain) {}
 
     public record LicenceRequest(
-            @Schema(description = "How many codes the brand may issue") @Min(value = 1, message = "at least {value}") @Max(value = NUMBER_MAX, message = "at most {value}") long codes,
-            @Schema(description = "The licence's end, in milliseconds since 1970") @Max(value = NUMBER_MAX, message = "at most {value}") long until) {}
+            @Schema(description = "How many codes the brand may issue")
+            @Min(value = 1, message = "at least {value}")
+            @Max(value = NUMBER_MAX, message = "at most {value}")
+            long codes,
 
-    public record PartnerAdmission(@Schema(description = "The id of an organisation") String partner) {}
+            @Schema(description = "The licence's end, in milliseconds since 1970")
+            @Max(value = NUMBER_MAX, message = "at most {value}")
+            long until) {}
+
+    public record PartnerAdmission(
+            @Schema(description = "The id of an organisation")
+            String partner) {}
 
     @Inject
     private Organisations organisations;
@@ -60,7 +74,8 @@ public class OperatorResource {
     @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
     public Response grant(@PathParam("id") String id, LicenceRequest request) {
         Organisation brand = known(id, Organisation.Kind.BRAND);
-        return ProposalsResource.answer(admission.grantLicence(brand.id(), new Admission.Grant(request.codes(), request.until())));
+        return ProposalsResource.answer(
+                admission.grantLicence(brand.id(), new Admission.Grant(request.codes(), request.until())));
     }
 
     @POST

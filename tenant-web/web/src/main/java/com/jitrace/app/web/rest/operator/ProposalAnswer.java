@@ -12,12 +12,26 @@ public record ProposalAnswer(
         Proposal.Kind kind,
         String about,
         Proposal.State state,
-        @Schema(description = "The operators that have signed") List<String> signedBy,
-        @Schema(description = "How many operators must sign") int needed,
-        @Schema(description = "When it expires, in milliseconds since 1970") long until,
-        @Schema(description = "Its submission, once it is SENT") List<Long> submissions,
-        @Schema(description = "Only when one proposal is read: the text for signing offline") Optional<String> toSign,
-        @Schema(description = "When a brand is admitted: the token that opens its first account; it cannot be shown again") Optional<String> invitation) {
+
+        @Schema(description = "The operators that have signed")
+        List<String> signedBy,
+
+        @Schema(description = "How many operators must sign")
+        int needed,
+
+        @Schema(description = "When it expires, in milliseconds since 1970")
+        long until,
+
+        @Schema(description = "Its submission, once it is SENT")
+        List<Long> submissions,
+
+        @Schema(description = "Only when one proposal is read: the text for signing offline")
+        Optional<String> toSign,
+
+        @Schema(
+                description =
+                        "When a brand is admitted: the token that opens its first account; it cannot be shown again")
+        Optional<String> invitation) {
 
     static ProposalAnswer of(Proposals.View view) {
         return answer(view, Optional.empty(), Optional.empty());
@@ -34,6 +48,15 @@ public record ProposalAnswer(
     private static ProposalAnswer answer(Proposals.View view, Optional<String> toSign, Optional<String> invitation) {
         List<Long> submissions = view.state() == Proposal.State.SENT ? List.of(view.outboxId()) : List.of();
         return new ProposalAnswer(
-                view.id(), view.kind(), view.about(), view.state(), view.signedBy(), view.needed(), view.expiresAt(), submissions, toSign, invitation);
+                view.id(),
+                view.kind(),
+                view.about(),
+                view.state(),
+                view.signedBy(),
+                view.needed(),
+                view.expiresAt(),
+                submissions,
+                toSign,
+                invitation);
     }
 }

@@ -33,8 +33,11 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 public class ProposalsResource {
     @Schema(description = "Empty to sign with the key that the server keeps for this account")
     public record ProposalSignatures(
-            @Schema(description = "Who signed offline, like op1") Optional<String> operator,
-            @Schema(description = "The signatures that were made offline") Optional<List<String>> signatures)
+            @Schema(description = "Who signed offline, like op1")
+            Optional<String> operator,
+
+            @Schema(description = "The signatures that were made offline")
+            Optional<List<String>> signatures)
             implements HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
@@ -58,7 +61,9 @@ public class ProposalsResource {
     @Path("{id}")
     @Operation(operationId = "getProposal", summary = "Get a proposal with the text to be signed")
     public ProposalAnswer one(@PathParam("id") String id) {
-        return ProposalAnswer.withText(proposals.find(id).orElseThrow(Requests::notFound), proposals.toSign(id).orElseThrow(Requests::notFound));
+        return ProposalAnswer.withText(
+                proposals.find(id).orElseThrow(Requests::notFound),
+                proposals.toSign(id).orElseThrow(Requests::notFound));
     }
 
     @POST
@@ -72,7 +77,9 @@ public class ProposalsResource {
             return answer(proposals.approve(id));
         }
         return answer(proposals.approveOffline(
-                id, Requests.text(request.operator(), "operator"), String.join("\n", Requests.texts(request.signatures(), "signatures"))));
+                id,
+                Requests.text(request.operator(), "operator"),
+                String.join("\n", Requests.texts(request.signatures(), "signatures"))));
     }
 
     @POST

@@ -1,15 +1,12 @@
 package com.jitrace.app.web.rest.part;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -19,6 +16,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The number of codes of a part number that each supplier may draw from the signed-in manufacturer's quota. */
 @Path("allotments")
@@ -26,11 +26,26 @@ import java.util.List;
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class AllotmentsResource {
-    public record AllotmentRequest(@Schema(description = "The supplier's party") String party, @Schema(description = "The part number's id") String product, @Schema(description = "The most codes that the supplier may draw in total") long codes) {}
+    public record AllotmentRequest(
+            @Schema(description = "The supplier's party") String party,
+            @Schema(description = "The part number's id") String product,
 
-    public record AllotmentAnswer(long granted, @Schema(description = "Codes drawn so far, which count against the grant") long drawn) {}
+            @Schema(description = "The most codes that the supplier may draw in total")
+            long codes) {}
 
-    public record AllotmentRow(@Schema(description = "The supplier's party") String party, @Schema(description = "The supplier's name") String supplier, @Schema(description = "The part number's id") String product, @Schema(description = "The part number's name") String part, long granted, long drawn) {}
+    public record AllotmentAnswer(
+            long granted,
+
+            @Schema(description = "Codes drawn so far, which count against the grant")
+            long drawn) {}
+
+    public record AllotmentRow(
+            @Schema(description = "The supplier's party") String party,
+            @Schema(description = "The supplier's name") String supplier,
+            @Schema(description = "The part number's id") String product,
+            @Schema(description = "The part number's name") String part,
+            long granted,
+            long drawn) {}
 
     @Inject
     private Allotting allotting;
@@ -40,7 +55,8 @@ public class AllotmentsResource {
     @Operation(operationId = "listAllotments", summary = "List the codes granted to suppliers")
     public List<AllotmentRow> all() {
         return allotting.all().stream()
-                .map(row -> new AllotmentRow(row.party(), row.supplier(), row.product(), row.part(), row.granted(), row.drawn()))
+                .map(row -> new AllotmentRow(
+                        row.party(), row.supplier(), row.product(), row.part(), row.granted(), row.drawn()))
                 .toList();
     }
 
@@ -51,9 +67,15 @@ public class AllotmentsResource {
     @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
     public Response grant(AllotmentRequest request) {
         return switch (allotting.grant(request.party(), request.product(), request.codes())) {
-            case Allotting.Granted granted -> Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn())).build();
+            case Allotting.Granted granted ->
+                Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn()))
+                        .build();
             case Allotting.NotGranted not when not.code().equals("part.unknown") -> throw Requests.notFound();
-            case Allotting.NotGranted not -> Answers.refused("NOT_GRANTED", "Nothing was granted", List.of(Answers.Fault.of("", not.code(), not.argument())));
+            case Allotting.NotGranted not ->
+                Answers.refused(
+                        "NOT_GRANTED",
+                        "Nothing was granted",
+                        List.of(Answers.Fault.of("", not.code(), not.argument())));
         };
     }
 }

@@ -1,16 +1,23 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.app.web.rest.Requests;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.supply.specification.SpecificationDocument;
+
 @Schema(description = "A document or drawing of a specification")
-public record PartAttachment(@Schema(enumeration = {"DOCUMENT", "DRAWING"}) String kind, @Schema(description = "Up to 120 characters") String title, @Schema(description = "Of a file from /partfiles") String sha256) {
+public record PartAttachment(
+        @Schema(enumeration = {"DOCUMENT", "DRAWING"}) String kind,
+        @Schema(description = "Up to 120 characters") String title,
+        @Schema(description = "Of a file from /partfiles") String sha256) {
     static PartAttachment of(SpecificationDocument document) {
         return new PartAttachment(document.kind().name(), document.title(), document.sha256());
     }
 
     SpecificationDocument document() {
         return new SpecificationDocument(
-                SpecificationDocument.Kind.named(kind).orElseThrow(() -> Requests.refuse("KIND", "\"kind\" is DOCUMENT or DRAWING.")), title, sha256);
+                SpecificationDocument.Kind.named(kind)
+                        .orElseThrow(() -> Requests.refuse("KIND", "\"kind\" is DOCUMENT or DRAWING.")),
+                title,
+                sha256);
     }
 }

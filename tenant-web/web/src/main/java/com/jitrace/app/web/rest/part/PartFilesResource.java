@@ -1,17 +1,13 @@
 package com.jitrace.app.web.rest.part;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.catalogue.MediaResource;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.part.PartFiles;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.catalogue.MediaResource;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -24,6 +20,10 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.InputStream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Drawings and certificates of parts. */
 @Path("partfiles")
@@ -38,7 +38,11 @@ public class PartFilesResource {
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
-    @Operation(operationId = "uploadPartFile", summary = "Upload a drawing or certificate", description = "The body is a PDF document of up to 10 MB. The answer has the SHA-256 by which a specification or a record refers to it.")
+    @Operation(
+            operationId = "uploadPartFile",
+            summary = "Upload a drawing or certificate",
+            description =
+                    "The body is a PDF document of up to 10 MB. The answer has the SHA-256 by which a specification or a record refers to it.")
     @APIResponseSchema(value = MediaResource.StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
         return MediaResource.answer(files.take(upload));
@@ -47,7 +51,10 @@ public class PartFilesResource {
     @GET
     @Path("{sha256}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
-    @Operation(operationId = "getPartFile", summary = "Download a file of a part", description = "A file of this organisation's parts, whether uploaded or received with a shipment.")
+    @Operation(
+            operationId = "getPartFile",
+            summary = "Download a file of a part",
+            description = "A file of this organisation's parts, whether uploaded or received with a shipment.")
     @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response find(@PathParam("sha256") String hash) {
         return answer(files.find(hash).orElseThrow(Requests::notFound));
@@ -56,7 +63,11 @@ public class PartFilesResource {
     @GET
     @Path("{party}/{product}/{sha256}")
     @Allowed(Role.SUPPLIER)
-    @Operation(operationId = "getPartDrawing", summary = "Download a manufacturer's drawing", description = "A drawing or document of a part number for which the supplier, as this party, has been granted codes.")
+    @Operation(
+            operationId = "getPartDrawing",
+            summary = "Download a manufacturer's drawing",
+            description =
+                    "A drawing or document of a part number for which the supplier, as this party, has been granted codes.")
     @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response drawing(
             @PathParam("party") String party, @PathParam("product") String product, @PathParam("sha256") String hash) {

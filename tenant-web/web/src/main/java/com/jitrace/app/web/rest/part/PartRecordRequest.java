@@ -1,26 +1,41 @@
 package com.jitrace.app.web.rest.part;
 
-import java.util.Map;
-import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.registration.RegisteringParts;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.Requests;
-import java.util.Optional;
 import java.util.LinkedHashMap;
 import java.util.List;
-import com.jitrace.app.web.rest.HasAlternatives;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 public record PartRecordRequest(
-        @Schema(description = "Of the piece, or of the first piece of a lot") String code,
-        @Schema(description = "For a lot: how many pieces, in the order of the list of codes; 1 if left out") Optional<Integer> pieces,
-        @Schema(description = "The maker's number of the piece") Optional<String> serial,
-        @Schema(description = "The maker's number of the lot") Optional<String> lot,
+        @Schema(description = "Of the piece, or of the first piece of a lot")
+        String code,
+
+        @Schema(description = "For a lot: how many pieces, in the order of the list of codes; 1 if left out")
+        Optional<Integer> pieces,
+
+        @Schema(description = "The maker's number of the piece")
+        Optional<String> serial,
+
+        @Schema(description = "The maker's number of the lot")
+        Optional<String> lot,
+
         Optional<List<MeasurementRequest>> values,
-        @Schema(description = "The SHA-256 of the certificate of conformity, from /partfiles") Optional<String> certificate,
-        @Schema(description = "Also record values that deviate from the specification") Optional<Boolean> withDeviations,
+
+        @Schema(description = "The SHA-256 of the certificate of conformity, from /partfiles")
+        Optional<String> certificate,
+
+        @Schema(description = "Also record values that deviate from the specification")
+        Optional<Boolean> withDeviations,
+
         Optional<String> region,
-        Optional<String> city) implements PlaceFields, HasAlternatives {
+        Optional<String> city)
+        implements PlaceFields, HasAlternatives {
 
     @Override
     public Set<String> unused(Set<String> sent) {
@@ -28,7 +43,8 @@ public record PartRecordRequest(
     }
 
     RegisteringParts.Made made() {
-        return new RegisteringParts.Made(code, pieces.orElse(1), serial.orElse(""), lot.orElse(""), certificate.orElse(""), measured());
+        return new RegisteringParts.Made(
+                code, pieces.orElse(1), serial.orElse(""), lot.orElse(""), certificate.orElse(""), measured());
     }
 
     private Measured measured() {

@@ -1,23 +1,54 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.supply.specification.Characteristic;
-import java.util.List;
-import java.math.BigDecimal;
-import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.NominalValue;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.supply.specification.Specification;
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
-public record PartSpecification(@Schema(description = "By which a record names this version") String hash, List<PartCharacteristic> characteristics, List<PartAttachment> attachments) {
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-    @Schema(description = "Has either nominal and unit, with the allowed differences lower and upper, or words. Decimals are texts, so that they stay exact.")
-    public record PartCharacteristic(String name, boolean required, boolean confidential, Optional<String> nominal, @Schema(description = "UCUM") Optional<String> unit, Optional<String> lower, Optional<String> upper, Optional<String> words) {
+public record PartSpecification(
+        @Schema(description = "By which a record names this version")
+        String hash,
+
+        List<PartCharacteristic> characteristics,
+        List<PartAttachment> attachments) {
+
+    @Schema(
+            description =
+                    "Has either nominal and unit, with the allowed differences lower and upper, or words. Decimals are texts, so that they stay exact.")
+    public record PartCharacteristic(
+            String name,
+            boolean required,
+            boolean confidential,
+            Optional<String> nominal,
+            @Schema(description = "UCUM") Optional<String> unit,
+            Optional<String> lower,
+            Optional<String> upper,
+            Optional<String> words) {
         static PartCharacteristic of(Characteristic one) {
             return switch (one.target()) {
-                case NominalValue.Number number -> new PartCharacteristic(one.name(), one.required(), one.confidential(),
-                        Optional.of(number.nominal().toPlainString()), Optional.of(one.unit()),
-                        number.lower().map(BigDecimal::toPlainString), number.upper().map(BigDecimal::toPlainString), Optional.empty());
-                case NominalValue.Words words -> new PartCharacteristic(one.name(), one.required(), one.confidential(),
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(words.expected()));
+                case NominalValue.Number number ->
+                    new PartCharacteristic(
+                            one.name(),
+                            one.required(),
+                            one.confidential(),
+                            Optional.of(number.nominal().toPlainString()),
+                            Optional.of(one.unit()),
+                            number.lower().map(BigDecimal::toPlainString),
+                            number.upper().map(BigDecimal::toPlainString),
+                            Optional.empty());
+                case NominalValue.Words words ->
+                    new PartCharacteristic(
+                            one.name(),
+                            one.required(),
+                            one.confidential(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(words.expected()));
             };
         }
     }
@@ -25,7 +56,9 @@ public record PartSpecification(@Schema(description = "By which a record names t
     static PartSpecification of(Specification specification) {
         return new PartSpecification(
                 specification.hash(),
-                specification.characteristics().stream().map(PartCharacteristic::of).toList(),
+                specification.characteristics().stream()
+                        .map(PartCharacteristic::of)
+                        .toList(),
                 specification.attachments().stream().map(PartAttachment::of).toList());
     }
 }

@@ -1,15 +1,12 @@
 package com.jitrace.app.web.rest.part;
 
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import java.util.List;
-import com.jitrace.app.supply.part.Tracing;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.part.Specifying;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -18,6 +15,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Part numbers of the signed-in manufacturer: products that suppliers make to a specification. */
 @Path("parts")
@@ -25,15 +25,36 @@ import jakarta.ws.rs.Produces;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartsResource {
-    public record PartNumberAnswer(@Schema(description = "The product's id") String product, String name, String gtin, Tracing tracing, @Schema(description = "Of the newest specification, from 1") int version, String writtenBy, @Schema(description = "Milliseconds since 1970") long writtenAt, PartSpecification specification) {
+    public record PartNumberAnswer(
+            @Schema(description = "The product's id") String product,
+            String name,
+            String gtin,
+            Tracing tracing,
+
+            @Schema(description = "Of the newest specification, from 1")
+            int version,
+
+            String writtenBy,
+            @Schema(description = "Milliseconds since 1970") long writtenAt,
+            PartSpecification specification) {
         static PartNumberAnswer of(Specifying.Row row) {
-            return new PartNumberAnswer(row.product().id(), row.product().name(), row.product().gtin(), row.number().tracing(),
-                    row.specification().version(), row.specification().writtenBy(), row.specification().writtenAt(),
+            return new PartNumberAnswer(
+                    row.product().id(),
+                    row.product().name(),
+                    row.product().gtin(),
+                    row.number().tracing(),
+                    row.specification().version(),
+                    row.specification().writtenBy(),
+                    row.specification().writtenAt(),
                     PartSpecification.of(row.specification().specification()));
         }
     }
 
-    public record SpecificationAnswer(@Schema(description = "From 1; unchanged when the specification is the same") int version, String hash) {}
+    public record SpecificationAnswer(
+            @Schema(description = "From 1; unchanged when the specification is the same")
+            int version,
+
+            String hash) {}
 
     @Inject
     private Specifying specifying;
@@ -57,7 +78,10 @@ public class PartsResource {
     @Path("{product}")
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
-    @Operation(operationId = "specifyPart", summary = "Write the next specification of a part", description = "Makes a product a part number, or adds the next version of its specification.")
+    @Operation(
+            operationId = "specifyPart",
+            summary = "Write the next specification of a part",
+            description = "Makes a product a part number, or adds the next version of its specification.")
     public SpecificationAnswer specify(@PathParam("product") String product, SpecificationRequest request) {
         return switch (specifying.specify(product, request.chosenTracing(), request.specification())) {
             case Specifying.Specified specified -> new SpecificationAnswer(specified.version(), specified.hash());

@@ -1,19 +1,14 @@
 package com.jitrace.app.web.rest.part;
 
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.supply.part.Tracing;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.part.DrawingCodes;
 import com.jitrace.app.supply.part.Supplying;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -25,6 +20,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The part numbers that the signed-in supplier may make, by manufacturer, and the codes that it draws for them. */
 @Path("supplies")
@@ -32,24 +32,77 @@ import java.util.List;
 @RequestScoped
 @Allowed(Role.SUPPLIER)
 public class SuppliesResource {
-    public record SupplyOffer(@Schema(description = "The supplier's own party for this manufacturer") String party, @Schema(description = "The manufacturer's name") String manufacturer, @Schema(description = "The manufacturer's party, for shipments") String addressee, String product, String name, String gtin, Tracing tracing, @Schema(description = "Of the specification") int version, PartSpecification specification, @Schema(description = "The most codes that may be drawn in total") long granted, long drawn, @Schema(description = "Whether the supplier may register parts now") boolean authorised) {
+    public record SupplyOffer(
+            @Schema(description = "The supplier's own party for this manufacturer")
+            String party,
+
+            @Schema(description = "The manufacturer's name") String manufacturer,
+
+            @Schema(description = "The manufacturer's party, for shipments")
+            String addressee,
+
+            String product,
+            String name,
+            String gtin,
+            Tracing tracing,
+            @Schema(description = "Of the specification") int version,
+            PartSpecification specification,
+
+            @Schema(description = "The most codes that may be drawn in total")
+            long granted,
+
+            long drawn,
+
+            @Schema(description = "Whether the supplier may register parts now")
+            boolean authorised) {
         static SupplyOffer of(Supplying.Offer offer) {
             Supplying.Part part = offer.part();
-            return new SupplyOffer(offer.party(), offer.manufacturer(), offer.addressee(), part.product(), part.name(), part.gtin(), part.tracing(),
-                    part.version(), PartSpecification.of(part.specification()), offer.granted(), offer.drawn(), offer.authorised());
+            return new SupplyOffer(
+                    offer.party(),
+                    offer.manufacturer(),
+                    offer.addressee(),
+                    part.product(),
+                    part.name(),
+                    part.gtin(),
+                    part.tracing(),
+                    part.version(),
+                    PartSpecification.of(part.specification()),
+                    offer.granted(),
+                    offer.drawn(),
+                    offer.authorised());
         }
     }
 
-    public record CodeDraw(String party, @Schema(description = "The batch") String ref, String product, String name, int count, @Schema(enumeration = {"WAITING", "THERE", "GIVEN_UP"}, description = "The codes can be downloaded once it is THERE") String state, @Schema(description = "How often the list was downloaded") int fetched) {
+    public record CodeDraw(
+            String party,
+            @Schema(description = "The batch") String ref,
+            String product,
+            String name,
+            int count,
+
+            @Schema(
+                    enumeration = {"WAITING", "THERE", "GIVEN_UP"},
+                    description = "The codes can be downloaded once it is THERE")
+            String state,
+
+            @Schema(description = "How often the list was downloaded")
+            int fetched) {
         static CodeDraw of(Supplying.Drawn draw) {
             String state = draw.there() ? "THERE" : draw.givenUp() ? "GIVEN_UP" : "WAITING";
-            return new CodeDraw(draw.party(), draw.ref(), draw.product(), draw.name(), draw.count(), state, draw.fetched());
+            return new CodeDraw(
+                    draw.party(), draw.ref(), draw.product(), draw.name(), draw.count(), state, draw.fetched());
         }
     }
 
-    public record CodeDrawRequest(@Schema(description = "The supplier's own party, from /supplies") String party, String product, int count) {}
+    public record CodeDrawRequest(
+            @Schema(description = "The supplier's own party, from /supplies")
+            String party,
 
-    public record CodeDrawAnswer(@Schema(description = "The new batch") String ref) {}
+            String product,
+            int count) {}
+
+    public record CodeDrawAnswer(
+            @Schema(description = "The new batch") String ref) {}
 
     @Inject
     private Supplying supplying;
@@ -74,13 +127,21 @@ public class SuppliesResource {
     @Path("draws")
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "drawCodes", summary = "Draw codes", description = "They can be downloaded once the state of the draw is THERE.")
+    @Operation(
+            operationId = "drawCodes",
+            summary = "Draw codes",
+            description = "They can be downloaded once the state of the draw is THERE.")
     @APIResponseSchema(value = CodeDrawAnswer.class, responseCode = "202")
     public Response draw(CodeDrawRequest request) {
         return switch (drawing.draw(request.party(), request.product(), request.count())) {
-            case DrawingCodes.Drawn drawn -> Response.accepted(new CodeDrawAnswer(drawn.ref())).location(URI.create("/api/v1/supplies/draws")).build();
+            case DrawingCodes.Drawn drawn ->
+                Response.accepted(new CodeDrawAnswer(drawn.ref()))
+                        .location(URI.create("/api/v1/supplies/draws"))
+                        .build();
             case DrawingCodes.NotDrawn not when not.code().equals("part.unknown") -> throw Requests.notFound();
-            case DrawingCodes.NotDrawn not -> Answers.refused("NOT_DRAWN", "No codes were drawn", List.of(Answers.Fault.of("", not.code(), not.argument())));
+            case DrawingCodes.NotDrawn not ->
+                Answers.refused(
+                        "NOT_DRAWN", "No codes were drawn", List.of(Answers.Fault.of("", not.code(), not.argument())));
         };
     }
 
@@ -88,15 +149,23 @@ public class SuppliesResource {
     @Path("draws/{ref}/lists")
     @Produces({"text/csv", "application/json"})
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "downloadDrawnCodes", summary = "Download the codes of a draw as CSV", description = "The manufacturer sees every download, and there can be five.")
-    @APIResponse(responseCode = "200", description = "The columns item, gtin, code and link", content = @Content(mediaType = "text/csv"))
+    @Operation(
+            operationId = "downloadDrawnCodes",
+            summary = "Download the codes of a draw as CSV",
+            description = "The manufacturer sees every download, and there can be five.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The columns item, gtin, code and link",
+            content = @Content(mediaType = "text/csv"))
     public Response list(@PathParam("ref") String ref) {
         return switch (drawing.fetch(ref)) {
-            case DrawingCodes.Fetched fetched -> Response.ok(fetched.csv(), "text/csv; charset=utf-8")
-                    .header("Content-Disposition", "attachment; filename=\"" + fetched.ref() + ".csv\"")
-                    .header("Cache-Control", "no-store")
-                    .build();
-            case DrawingCodes.NotFetched not -> Answers.refused("NOT_FETCHED", "No codes were given out", List.of(Answers.Fault.of(ref, not.code())));
+            case DrawingCodes.Fetched fetched ->
+                Response.ok(fetched.csv(), "text/csv; charset=utf-8")
+                        .header("Content-Disposition", "attachment; filename=\"" + fetched.ref() + ".csv\"")
+                        .header("Cache-Control", "no-store")
+                        .build();
+            case DrawingCodes.NotFetched not ->
+                Answers.refused("NOT_FETCHED", "No codes were given out", List.of(Answers.Fault.of(ref, not.code())));
             case DrawingCodes.Unknown unknown -> throw Requests.notFound();
         };
     }

@@ -35,7 +35,8 @@ public interface AuthorisationScope {
             try {
                 known.add(Act.valueOf(act.toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
-                throw Requests.refuse("ACT", "There is no act \"" + act + "\"; usual ones are receive, ship, sell and return.");
+                throw Requests.refuse(
+                        "ACT", "There is no act \"" + act + "\"; usual ones are receive, ship, sell and return.");
             }
         }
         return known;

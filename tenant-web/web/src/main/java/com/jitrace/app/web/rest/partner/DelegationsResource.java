@@ -30,30 +30,50 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed(Role.SUPPLIER)
 public class DelegationsResource {
     public record DelegationRequest(
-            @Schema(description = "The id of an own authorisation that has the act authorise") String authorisation,
-            @Schema(description = "The sub-supplier's party") String to,
+            @Schema(description = "The id of an own authorisation that has the act authorise")
+            String authorisation,
+
+            @Schema(description = "The sub-supplier's party")
+            String to,
+
             List<String> acts,
             List<String> products,
             List<String> regions,
-            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long from,
-            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long until)
+
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}")
+            long from,
+
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}")
+            long until)
             implements AuthorisationScope {}
 
-    public record DelegationAnswer(List<Long> submissions, @Schema(description = "The id of the new authorisation") String authorisation) {}
+    public record DelegationAnswer(
+            List<Long> submissions,
+
+            @Schema(description = "The id of the new authorisation")
+            String authorisation) {}
 
     @Inject
     private Delegating delegating;
 
     @GET
-    @Operation(operationId = "listDelegations", summary = "List what a supplier may pass on", description = "Its own authorisations, and those that it has passed on.")
+    @Operation(
+            operationId = "listDelegations",
+            summary = "List what a supplier may pass on",
+            description = "Its own authorisations, and those that it has passed on.")
     public List<AuthorisationAnswer> all() {
-        return delegating.all().stream().map(one -> AuthorisationAnswer.of(one, Optional.of(one.byParty()))).toList();
+        return delegating.all().stream()
+                .map(one -> AuthorisationAnswer.of(one, Optional.of(one.byParty())))
+                .toList();
     }
 
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.PARTNERS)
-    @Operation(operationId = "delegateAuthorisation", summary = "Pass an authorisation on", description = "Products and regions must be within those of the authorisation.")
+    @Operation(
+            operationId = "delegateAuthorisation",
+            summary = "Pass an authorisation on",
+            description = "Products and regions must be within those of the authorisation.")
     @APIResponseSchema(value = DelegationAnswer.class, responseCode = "202")
     public Response delegate(DelegationRequest request) {
         Delegating.Scope scope = new Delegating.Scope(

@@ -37,14 +37,24 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartnersResource {
-    public record PartnerAnswer(@Schema(description = "Its id on the chain, for this brand") String party, String name) {}
+    public record PartnerAnswer(
+            @Schema(description = "Its id on the chain, for this brand")
+            String party,
+
+            String name) {}
 
     @Schema(description = "name and login for a new organisation, or organisation for one that is here")
     public record PartnerInvitation(
             Optional<String> name,
-            @Schema(description = "The sign-in name of its first account") Optional<String> login,
-            @Schema(description = "true for a supplier, else it is a distributor") Optional<Boolean> supplier,
-            @Schema(description = "The reference of an existing organisation") Optional<String> organisation)
+
+            @Schema(description = "The sign-in name of its first account")
+            Optional<String> login,
+
+            @Schema(description = "true for a supplier, else it is a distributor")
+            Optional<Boolean> supplier,
+
+            @Schema(description = "The reference of an existing organisation")
+            Optional<String> organisation)
             implements HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
@@ -52,16 +62,24 @@ public class PartnersResource {
         }
     }
 
-    public record PartnerInvited(@Schema(description = "For a new organisation: opens its first account; it cannot be shown again") Optional<String> token) {}
+    public record PartnerInvited(
+            @Schema(description = "For a new organisation: opens its first account; it cannot be shown again")
+            Optional<String> token) {}
 
-    public record PartnerAddressees(@Schema(description = "All the other partners that it shall see") List<String> parties) {}
+    public record PartnerAddressees(
+            @Schema(description = "All the other partners that it shall see")
+            List<String> parties) {}
 
     public record AuthorisationRequest(
             List<String> acts,
             List<String> products,
             List<String> regions,
-            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long from,
-            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}") long until)
+
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}")
+            long from,
+
+            @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}")
+            long until)
             implements AuthorisationScope {}
 
     @Inject
@@ -93,22 +111,31 @@ public class PartnersResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.PARTNERS)
-    @Operation(operationId = "invitePartner", summary = "Invite a partner", description = "The operators are asked to admit it.")
+    @Operation(
+            operationId = "invitePartner",
+            summary = "Invite a partner",
+            description = "The operators are asked to admit it.")
     @APIResponseSchema(value = PartnerInvited.class, responseCode = "201")
     public Response invite(PartnerInvitation request) {
-        InvitingPartners.Outcome outcome = request.organisation().map(inviting::inviteKnown).orElseGet(() -> inviteNew(request));
+        InvitingPartners.Outcome outcome =
+                request.organisation().map(inviting::inviteKnown).orElseGet(() -> inviteNew(request));
         if (outcome instanceof InvitingPartners.NotInvited not) {
             return Answers.refused("NOT_INVITED", "Nothing was done", List.of(Answers.Fault.of("partner", not.code())));
         }
-        Optional<String> token = outcome instanceof InvitingPartners.Invited invited ? Optional.of(invited.token()) : Optional.empty();
-        return Response.status(Response.Status.CREATED).entity(new PartnerInvited(token)).build();
+        Optional<String> token =
+                outcome instanceof InvitingPartners.Invited invited ? Optional.of(invited.token()) : Optional.empty();
+        return Response.status(Response.Status.CREATED)
+                .entity(new PartnerInvited(token))
+                .build();
     }
 
     private InvitingPartners.Outcome inviteNew(PartnerInvitation request) {
         return inviting.inviteNew(
                 Requests.text(request.name(), "name"),
                 Requests.text(request.login(), "login"),
-                request.supplier().orElse(false) ? InvitingPartners.Trade.SUPPLIER : InvitingPartners.Trade.DISTRIBUTOR);
+                request.supplier().orElse(false)
+                        ? InvitingPartners.Trade.SUPPLIER
+                        : InvitingPartners.Trade.DISTRIBUTOR);
     }
 
     @POST
@@ -128,7 +155,9 @@ public class PartnersResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listAuthorisations", summary = "List the partners' authorisations")
     public List<AuthorisationAnswer> authorisations() {
-        return authorising.all().stream().map(one -> AuthorisationAnswer.of(one, Optional.empty())).toList();
+        return authorising.all().stream()
+                .map(one -> AuthorisationAnswer.of(one, Optional.empty()))
+                .toList();
     }
 
     @POST
@@ -147,7 +176,11 @@ public class PartnersResource {
         return Answers.waiting(authorising.authorise(
                 party,
                 new Authorising.Scope(
-                        request.knownActs(), Set.copyOf(request.products()), Set.copyOf(request.regions()), request.from(), request.until())));
+                        request.knownActs(),
+                        Set.copyOf(request.products()),
+                        Set.copyOf(request.regions()),
+                        request.from(),
+                        request.until())));
     }
 
     @DELETE

@@ -33,11 +33,18 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class ApiKeysResource {
     public record ApiKeyRequest(
-            @Schema(description = "1 to 120 characters, to recognise it") String label,
-            @Schema(type = SchemaType.ARRAY, implementation = Scope.class) List<String> scopes,
-            @Schema(description = "How long it is valid") @Max(value = KeyRequest.DAYS_MAX, message = "at most {value}") int days) {}
+            @Schema(description = "1 to 120 characters, to recognise it")
+            String label,
 
-    public record NewApiKey(@Schema(description = "The secret; it cannot be shown again") String key) {}
+            @Schema(type = SchemaType.ARRAY, implementation = Scope.class)
+            List<String> scopes,
+
+            @Schema(description = "How long it is valid") @Max(value = KeyRequest.DAYS_MAX, message = "at most {value}")
+            int days) {}
+
+    public record NewApiKey(
+            @Schema(description = "The secret; it cannot be shown again")
+            String key) {}
 
     @Inject
     private ManagingKeys keys;
@@ -60,7 +67,9 @@ public class ApiKeysResource {
                     .orElseThrow(() -> Requests.refuse("TOO_MANY_KEYS", "Revoke a key you do not use first."));
         } catch (IllegalArgumentException bad) {
             throw Requests.refuse(
-                    "KEY_FORM", "A key has a label, scopes out of " + List.of(Scope.values()) + " and up to " + KeyRequest.DAYS_MAX + " days.");
+                    "KEY_FORM",
+                    "A key has a label, scopes out of " + List.of(Scope.values()) + " and up to " + KeyRequest.DAYS_MAX
+                            + " days.");
         }
     }
 
@@ -75,7 +84,10 @@ public class ApiKeysResource {
 
     @POST
     @Path("{id}/rotations")
-    @Operation(operationId = "rotateApiKey", summary = "Create the successor of an API key", description = "The old key ends within 7 days.")
+    @Operation(
+            operationId = "rotateApiKey",
+            summary = "Create the successor of an API key",
+            description = "The old key ends within 7 days.")
     @APIResponseSchema(value = NewApiKey.class, responseCode = "201")
     public Response rotate(@PathParam("id") String id) {
         return keys.rotate(id).map(ApiKeysResource::created).orElseThrow(Requests::notFound);
@@ -84,7 +96,10 @@ public class ApiKeysResource {
     @POST
     @Path("{id}/revocations")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
-    @Operation(operationId = "revokeAnyApiKey", summary = "Revoke any API key of the organisation", description = "For administrators.")
+    @Operation(
+            operationId = "revokeAnyApiKey",
+            summary = "Revoke any API key of the organisation",
+            description = "For administrators.")
     public void revokeAny(@PathParam("id") String id) {
         if (!keys.revokeAny(id)) {
             throw Requests.notFound();
@@ -92,6 +107,8 @@ public class ApiKeysResource {
     }
 
     private static Response created(String key) {
-        return Response.status(Response.Status.CREATED).entity(new NewApiKey(key)).build();
+        return Response.status(Response.Status.CREATED)
+                .entity(new NewApiKey(key))
+                .build();
     }
 }

@@ -26,9 +26,14 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 public class InvitationsResource {
     private static final int TOO_MANY = 429;
 
-    public record InvitationAcceptance(@Schema(description = "Of the invitation's link") String token, String password) {}
+    public record InvitationAcceptance(
+            @Schema(description = "Of the invitation's link")
+            String token,
 
-    public record OpenedAccount(@Schema(description = "Its sign-in name") String login) {}
+            String password) {}
+
+    public record OpenedAccount(
+            @Schema(description = "Its sign-in name") String login) {}
 
     @Inject
     private Invitations invitations;
@@ -50,8 +55,7 @@ public class InvitationsResource {
             return RestProblems.response(
                     new Problem(TOO_MANY, "TOO_MANY", "Too many tries", "Wait " + wait + " seconds, then try again."));
         }
-        Invitations.Acceptance outcome =
-                invitations.accept(request.token(), request.password());
+        Invitations.Acceptance outcome = invitations.accept(request.token(), request.password());
         if (outcome instanceof Invitations.NotJoined not) {
             return Answers.refused(
                     "NOT_JOINED", "Nothing was opened", List.of(Answers.Fault.of("invitation", not.code())));

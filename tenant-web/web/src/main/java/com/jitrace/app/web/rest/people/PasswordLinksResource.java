@@ -23,8 +23,11 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @RequestScoped
 public class PasswordLinksResource {
     public record PasswordLinkAnswer(
-            @Schema(description = "The account's sign-in name") String login,
-            @Schema(description = "The address at which a new password is chosen; it cannot be shown again") String page) {}
+            @Schema(description = "The account's sign-in name")
+            String login,
+
+            @Schema(description = "The address at which a new password is chosen; it cannot be shown again")
+            String page) {}
 
     @Inject
     private HelpingWithPasswords helping;
@@ -41,7 +44,9 @@ public class PasswordLinksResource {
     @POST
     @Path("organisations/{id}")
     @Allowed(Role.OPERATOR)
-    @Operation(operationId = "createAdministratorPasswordLink", summary = "Create a password link for an only administrator")
+    @Operation(
+            operationId = "createAdministratorPasswordLink",
+            summary = "Create a password link for an only administrator")
     @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpLastAdministrator(@PathParam("id") String id) {
         return answer(helping.helpLastAdministrator(Requests.organisation(id)));

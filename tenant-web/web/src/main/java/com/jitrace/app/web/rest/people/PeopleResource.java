@@ -35,12 +35,20 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 @RequestScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class PeopleResource {
-    public record PersonAnswer(String id, @Schema(description = "The sign-in name") String login, String name, List<Role> roles, boolean disabled) {}
+    public record PersonAnswer(
+            String id,
+            @Schema(description = "The sign-in name") String login,
+            String name,
+            List<Role> roles,
+            boolean disabled) {}
 
     public record PersonInvitation(
             @Schema(description = "The new sign-in name") String login,
             String name,
-            @Schema(type = SchemaType.ARRAY, implementation = Role.class) List<String> roles,
+
+            @Schema(type = SchemaType.ARRAY, implementation = Role.class)
+            List<String> roles,
+
             Optional<String> mail,
             Optional<String> language)
             implements MailFields, HasAlternatives {
@@ -50,15 +58,23 @@ public class PeopleResource {
         }
     }
 
-    public record PersonInvited(@Schema(description = "Opens the account; it cannot be shown again") String token) {}
+    public record PersonInvited(
+            @Schema(description = "Opens the account; it cannot be shown again")
+            String token) {}
 
-    public record PersonRoles(@Schema(type = SchemaType.ARRAY, implementation = Role.class) List<String> roles) {}
+    public record PersonRoles(
+            @Schema(type = SchemaType.ARRAY, implementation = Role.class)
+            List<String> roles) {}
 
     public record OpenInvitation(
             String login,
             List<Role> roles,
-            @Schema(description = "Its end, in milliseconds since 1970") long until,
-            @Schema(description = "A person's name; empty for the installation, whose invitations cannot be withdrawn") String invitedBy) {}
+
+            @Schema(description = "Its end, in milliseconds since 1970")
+            long until,
+
+            @Schema(description = "A person's name; empty for the installation, whose invitations cannot be withdrawn")
+            String invitedBy) {}
 
     public record AccessAnswer(List<PersonAnswer> people, List<OpenInvitation> invitations, List<ApiKeyAnswer> keys) {}
 
@@ -72,7 +88,8 @@ public class PeopleResource {
     @Operation(operationId = "listPeople", summary = "List the organisation's people")
     public List<PersonAnswer> members() {
         return team.members().stream()
-                .map(member -> new PersonAnswer(member.id(), member.login(), member.name(), byName(member.roles()), member.disabled()))
+                .map(member -> new PersonAnswer(
+                        member.id(), member.login(), member.name(), byName(member.roles()), member.disabled()))
                 .toList();
     }
 
@@ -80,7 +97,10 @@ public class PeopleResource {
     @Path("invitations")
     @Consumes("application/json")
     @Operation(operationId = "invitePerson", summary = "Invite a person")
-    @APIResponse(responseCode = "201", description = "Without mail: the token for the link", content = @Content(schema = @Schema(implementation = PersonInvited.class)))
+    @APIResponse(
+            responseCode = "201",
+            description = "Without mail: the token for the link",
+            content = @Content(schema = @Schema(implementation = PersonInvited.class)))
     @APIResponse(responseCode = "204", description = "With mail: the link is sent by mail, and the answer has no token")
     public Response invite(PersonInvitation request) {
         return answer(team.invite(request.login(), request.name(), roles(request.roles()), request.recipient()));
@@ -96,12 +116,18 @@ public class PeopleResource {
 
     @GET
     @Path("access")
-    @Operation(operationId = "getAccess", summary = "List all that can act for the organisation", description = "People, open invitations and API keys; for administrators.")
+    @Operation(
+            operationId = "getAccess",
+            summary = "List all that can act for the organisation",
+            description = "People, open invitations and API keys; for administrators.")
     public AccessAnswer access() {
         List<OpenInvitation> invitations = team.expected().stream()
                 .map(one -> new OpenInvitation(one.login(), byName(one.roles()), one.until(), one.invitedBy()))
                 .toList();
-        return new AccessAnswer(members(), invitations, keys.ofOrganisation().stream().map(ApiKeyAnswer::of).toList());
+        return new AccessAnswer(
+                members(),
+                invitations,
+                keys.ofOrganisation().stream().map(ApiKeyAnswer::of).toList());
     }
 
     @POST

@@ -34,15 +34,35 @@ public class SecurityLogResource {
     public record SecurityLogEntry(
             long id,
             SecurityEvent.Kind kind,
-            @Schema(description = "The name of the person or program that did it") String who,
+
+            @Schema(description = "The name of the person or program that did it")
+            String who,
+
             @Schema(description = "The id of its account") String account,
-            @Schema(description = "The person or thing concerned; empty when it is the actor") String subject,
+
+            @Schema(description = "The person or thing concerned; empty when it is the actor")
+            String subject,
+
             @Schema(description = "Milliseconds since 1970") long at,
-            @Schema(description = "The client's address; empty for background work") String address,
-            @Schema(description = "Chains it to the entry before (docs/spec/formats.md); empty in entries older than the chain of hashes") String hash) {
+
+            @Schema(description = "The client's address; empty for background work")
+            String address,
+
+            @Schema(
+                    description =
+                            "Chains it to the entry before (docs/spec/formats.md); empty in entries older than the chain of hashes")
+            String hash) {
 
         static SecurityLogEntry of(SecurityEvent event) {
-            return new SecurityLogEntry(event.id(), event.kind(), event.who(), event.accountId(), event.subject(), event.at(), event.address(), event.hash());
+            return new SecurityLogEntry(
+                    event.id(),
+                    event.kind(),
+                    event.who(),
+                    event.accountId(),
+                    event.subject(),
+                    event.at(),
+                    event.address(),
+                    event.hash());
         }
     }
 
@@ -50,11 +70,16 @@ public class SecurityLogResource {
     private ReadingSecurityLog log;
 
     @GET
-    @Operation(operationId = "searchSecurityLog", summary = "Search the security log", description = "Newest first, " + ReadingSecurityLog.ROWS_MAX + " in an answer.")
+    @Operation(
+            operationId = "searchSecurityLog",
+            summary = "Search the security log",
+            description = "Newest first, " + ReadingSecurityLog.ROWS_MAX + " in an answer.")
     public List<SecurityLogEntry> search(
-            @QueryParam("q") @DefaultValue("") @Parameter(description = "Part of a name, subject or address") String words,
+            @QueryParam("q") @DefaultValue("") @Parameter(description = "Part of a name, subject or address")
+                    String words,
             @QueryParam("kind") @DefaultValue("") @Parameter(description = "Only entries of this kind") String kind,
-            @QueryParam("before") @Parameter(description = "Only entries that are older than the one with this id") long before) {
+            @QueryParam("before") @Parameter(description = "Only entries that are older than the one with this id")
+                    long before) {
         return log.find(words, kind, before > 0 ? before : Long.MAX_VALUE, ReadingSecurityLog.ROWS_MAX).stream()
                 .map(SecurityLogEntry::of)
                 .toList();
@@ -64,7 +89,10 @@ public class SecurityLogResource {
     @Path("export")
     @Produces("*/*")
     @Operation(operationId = "exportSecurityLog", summary = "Download the whole security log")
-    @APIResponse(responseCode = "200", description = "Oldest first, one SecurityLogEntry as JSON in each line", content = @Content(mediaType = "application/jsonl"))
+    @APIResponse(
+            responseCode = "200",
+            description = "Oldest first, one SecurityLogEntry as JSON in each line",
+            content = @Content(mediaType = "application/jsonl"))
     public Response export() {
         Iterable<List<SecurityEvent>> portions = log.all();
         StreamingOutput lines = out -> {

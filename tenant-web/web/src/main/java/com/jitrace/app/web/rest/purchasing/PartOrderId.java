@@ -1,15 +1,18 @@
 package com.jitrace.app.web.rest.purchasing;
 
 import com.jitrace.app.supply.purchasing.PartOrder;
-import java.util.Base64;
-import java.nio.charset.StandardCharsets;
 import com.jitrace.app.web.rest.Requests;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
 /** The id of an order in addresses: its key in Base64, because the manufacturer's number may contain slashes. */
 final class PartOrderId {
     private PartOrderId() {}
 
     static String of(PartOrder.Key key) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(key.written().getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(key.written().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Answers 404 for a text that is no id. */

@@ -1,30 +1,31 @@
 package com.jitrace.app.web.rest.purchasing;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import jakarta.ws.rs.Consumes;
-import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
-import java.util.function.Supplier;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.supply.purchasing.OrderingParts;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.Path;
-import com.jitrace.app.organisation.account.Scope;
-import jakarta.ws.rs.PathParam;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.jitrace.app.organisation.account.Role;
-import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.supply.purchasing.OrderingParts;
+import com.jitrace.app.supply.purchasing.PartOrder;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.GET;
 import java.time.format.DateTimeParseException;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import java.util.List;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
 /** Orders of parts: the manufacturer places and cancels them, the supplier answers with a day. */
 @Path("part-orders")
 @Produces("application/json")
@@ -32,18 +33,39 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartOrdersResource {
-    public record PartOrderRequest(@Schema(description = "A supplier that has been granted codes of the part number, from /allotments") String party, @Schema(description = "The part number's id") String product, @Schema(description = "Your own number of the order, 1 to 40 characters; unique for supplier and part number") String number, @Schema(description = "1 to 100,000,000") int pieces, @Schema(format = "date", description = "The due day, UTC; from today on, within ten years") String due) {}
+    public record PartOrderRequest(
+            @Schema(description = "A supplier that has been granted codes of the part number, from /allotments")
+            String party,
+
+            @Schema(description = "The part number's id") String product,
+
+            @Schema(
+                    description =
+                            "Your own number of the order, 1 to 40 characters; unique for supplier and part number")
+            String number,
+
+            @Schema(description = "1 to 100,000,000") int pieces,
+
+            @Schema(format = "date", description = "The due day, UTC; from today on, within ten years")
+            String due) {}
 
     public record PlacedPartOrder(String id) {}
 
-    public record PartOrderPromiseRequest(@Schema(format = "date", description = "The day that the supplier can keep, UTC; from today on, within ten years") String day) {}
+    public record PartOrderPromiseRequest(
+            @Schema(
+                    format = "date",
+                    description = "The day that the supplier can keep, UTC; from today on, within ten years")
+            String day) {}
 
     @Inject
     private OrderingParts ordering;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    @Operation(operationId = "listPartOrders", summary = "List the orders placed with suppliers", description = "Up to 1,000 orders, late ones first, then the other unfinished ones.")
+    @Operation(
+            operationId = "listPartOrders",
+            summary = "List the orders placed with suppliers",
+            description = "Up to 1,000 orders, late ones first, then the other unfinished ones.")
     public List<PartOrderAnswer> placed() {
         return ordering.placed().stream().map(PartOrderAnswer::of).toList();
     }
@@ -51,7 +73,10 @@ public class PartOrdersResource {
     @GET
     @Path("received")
     @Allowed(Role.SUPPLIER)
-    @Operation(operationId = "listReceivedPartOrders", summary = "List the orders that a supplier received", description = "Up to 1,000 orders of each manufacturer, late ones first, then the other unfinished ones.")
+    @Operation(
+            operationId = "listReceivedPartOrders",
+            summary = "List the orders that a supplier received",
+            description = "Up to 1,000 orders of each manufacturer, late ones first, then the other unfinished ones.")
     public List<PartOrderAnswer> received() {
         return ordering.received().stream().map(PartOrderAnswer::of).toList();
     }
@@ -61,10 +86,13 @@ public class PartOrdersResource {
     @Operation(operationId = "placePartOrder", summary = "Order parts from a supplier")
     @APIResponseSchema(value = PlacedPartOrder.class, responseCode = "201")
     public Response place(PartOrderRequest request) {
-        PartOrder.Key key = new PartOrder.Key(request.party(), request.product(), request.number().strip());
+        PartOrder.Key key = new PartOrder.Key(
+                request.party(), request.product(), request.number().strip());
         OrderingParts.Outcome outcome = ordering.order(key, request.pieces(), day(request.due(), "due"));
         return outcome == OrderingParts.Outcome.DONE
-                ? Response.status(Response.Status.CREATED).entity(new PlacedPartOrder(PartOrderId.of(key))).build()
+                ? Response.status(Response.Status.CREATED)
+                        .entity(new PlacedPartOrder(PartOrderId.of(key)))
+                        .build()
                 : Answers.refused("NOT_ORDERED", "Nothing was ordered", faults(outcome));
     }
 
@@ -82,7 +110,10 @@ public class PartOrdersResource {
     @Path("{id}/promises")
     @Allowed(Role.SUPPLIER)
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "promisePartOrder", summary = "Promise the day of a delivery", description = "The due day stays as it was ordered. A later promise replaces the earlier one.")
+    @Operation(
+            operationId = "promisePartOrder",
+            summary = "Promise the day of a delivery",
+            description = "The due day stays as it was ordered. A later promise replaces the earlier one.")
     @APIResponse(responseCode = "204", description = "Promised")
     public Response promise(@PathParam("id") String id, PartOrderPromiseRequest request) {
         PartOrder.Key key = PartOrderId.key(id);

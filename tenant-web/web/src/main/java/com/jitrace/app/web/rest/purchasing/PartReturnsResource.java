@@ -1,30 +1,31 @@
 package com.jitrace.app.web.rest.purchasing;
 
-import com.jitrace.app.organisation.account.Role;
-import jakarta.ws.rs.Consumes;
-import java.util.Optional;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Answers;
-import jakarta.inject.Inject;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.organisation.account.Allowed;
-import jakarta.ws.rs.core.Response;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.supply.receiving.ClearingGates;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.PlaceFields;
+import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Submitted;
 import com.jitrace.app.web.security.operation.NeedsScope;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Produces;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
-import com.jitrace.app.supply.purchasing.TakingPartsBack;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.organisation.account.Scope;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import java.util.List;
 import jakarta.ws.rs.PathParam;
-import com.jitrace.app.web.rest.PlaceFields;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
 /** Parts that go back from a gate: the manufacturer sends them, the supplier records their arrival. */
 @Path("part-returns")
 @Produces("application/json")
@@ -32,11 +33,28 @@ import com.jitrace.app.web.rest.PlaceFields;
 @RequestScoped
 @Allowed(Role.SUPPLIER)
 public class PartReturnsResource {
-    public record PartReturnRequest(@Schema(description = "From /quarantined-goods: a part like 7F3KQ/12, or the id of a unit") String goods, @Schema(description = "The reason, 1 to 300 characters, which the supplier reads") String words) {}
+    public record PartReturnRequest(
+            @Schema(description = "From /quarantined-goods: a part like 7F3KQ/12, or the id of a unit")
+            String goods,
 
-    public record ReturnedParts(@Schema(description = "How many go back") int parts) {}
+            @Schema(description = "The reason, 1 to 300 characters, which the supplier reads")
+            String words) {}
 
-    public record PartReturn(String id, @Schema(description = "The manufacturer's name") String manufacturer, @Schema(description = "The part number's name") String part, @Schema(description = "The part like 7F3KQ/12, or the unit's SSCC or id") String label, int parts, @Schema(description = "The manufacturer's reason") String words) {}
+    public record ReturnedParts(
+            @Schema(description = "How many go back") int parts) {}
+
+    public record PartReturn(
+            String id,
+            @Schema(description = "The manufacturer's name") String manufacturer,
+            @Schema(description = "The part number's name") String part,
+
+            @Schema(description = "The part like 7F3KQ/12, or the unit's SSCC or id")
+            String label,
+
+            int parts,
+
+            @Schema(description = "The manufacturer's reason")
+            String words) {}
 
     public record PartReturnReceiptRequest(Optional<String> region, Optional<String> city) implements PlaceFields {}
 
@@ -49,13 +67,21 @@ public class PartReturnsResource {
     @POST
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "returnParts", summary = "Send parts back to their supplier", description = "For goods that lie at a gate. The decision is stored at once and then goes to the chain; it is listed at /gates/{gate}/scans with the reason SENT_BACK.")
+    @Operation(
+            operationId = "returnParts",
+            summary = "Send parts back to their supplier",
+            description =
+                    "For goods that lie at a gate. The decision is stored at once and then goes to the chain; it is listed at /gates/{gate}/scans with the reason SENT_BACK.")
     @APIResponseSchema(value = ReturnedParts.class, responseCode = "200")
     public Response sendBack(PartReturnRequest request) {
         return switch (clearing.sendBack(request.goods(), request.words())) {
-            case ClearingGates.Cleared cleared -> Response.ok(new ReturnedParts(cleared.out())).build();
-            case ClearingGates.NotCleared not when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
-            case ClearingGates.NotCleared not -> Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.goods(), not.code())));
+            case ClearingGates.Cleared cleared ->
+                Response.ok(new ReturnedParts(cleared.out())).build();
+            case ClearingGates.NotCleared not
+            when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
+            case ClearingGates.NotCleared not ->
+                Answers.refused(
+                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.goods(), not.code())));
         };
     }
 
@@ -63,18 +89,23 @@ public class PartReturnsResource {
     @Operation(operationId = "listPartReturns", summary = "List the returns on their way to a supplier")
     public List<PartReturn> coming() {
         return returns.coming().stream()
-                .map(one -> new PartReturn(one.id(), one.customer(), one.part(), one.label(), one.pieces(), one.words()))
+                .map(one ->
+                        new PartReturn(one.id(), one.customer(), one.part(), one.label(), one.pieces(), one.words()))
                 .toList();
     }
 
     @POST
     @Path("{id}/receipts")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "receivePartReturn", summary = "Record that returned parts arrived", description = "The supplier needs the act receive.")
+    @Operation(
+            operationId = "receivePartReturn",
+            summary = "Record that returned parts arrived",
+            description = "The supplier needs the act receive.")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response arrived(@PathParam("id") String id, PartReturnReceiptRequest request) {
         Recorded recorded = returns.arrived(id, request.where());
-        if (recorded instanceof Recorded.NotRecorded not && not.refusals().stream().anyMatch(refusal -> refusal.code().equals("purchasing.no-parcel"))) {
+        if (recorded instanceof Recorded.NotRecorded not
+                && not.refusals().stream().anyMatch(refusal -> refusal.code().equals("purchasing.no-parcel"))) {
             throw Requests.notFound();
         }
         return Answers.recorded(recorded);

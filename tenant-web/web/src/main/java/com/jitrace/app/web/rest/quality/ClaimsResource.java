@@ -1,23 +1,24 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.organisation.account.Role;
-import jakarta.ws.rs.Consumes;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.supply.quality.AnsweringClaims;
-import jakarta.inject.Inject;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Produces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.AnsweringClaims;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import java.util.List;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+
 /** The quality notices that manufacturers sent to the signed-in supplier, and its answers. */
 @Path("claims")
 @Produces("application/json")
@@ -25,27 +26,41 @@ import jakarta.ws.rs.PathParam;
 @RequestScoped
 @Allowed(Role.SUPPLIER)
 public class ClaimsResource {
-    public record SupplierClaimReplyRequest(@Schema(description = "False declines the claim") boolean accepted, @Schema(description = "Cause and measure, 1 to 1,000 characters") String words) {}
+    public record SupplierClaimReplyRequest(
+            @Schema(description = "False declines the claim")
+            boolean accepted,
+
+            @Schema(description = "Cause and measure, 1 to 1,000 characters")
+            String words) {}
 
     @Inject
     private AnsweringClaims answering;
 
     @GET
-    @Operation(operationId = "listSupplierClaims", summary = "List the claims that a supplier received", description = "The newest 500 of each manufacturer. Listing them does not mark them as read.")
+    @Operation(
+            operationId = "listSupplierClaims",
+            summary = "List the claims that a supplier received",
+            description = "The newest 500 of each manufacturer. Listing them does not mark them as read.")
     public List<SupplierClaim> all() {
         return answering.all().stream().map(SupplierClaim::of).toList();
     }
 
     @POST
     @Path("{id}/readings")
-    @Operation(operationId = "readSupplierClaim", summary = "Mark a claim as read", description = "The manufacturer sees that it was read.")
+    @Operation(
+            operationId = "readSupplierClaim",
+            summary = "Mark a claim as read",
+            description = "The manufacturer sees that it was read.")
     public SupplierClaim read(@PathParam("id") String id) {
         return answering.read(id).map(SupplierClaim::of).orElseThrow(Requests::notFound);
     }
 
     @POST
     @Path("{id}/answers")
-    @Operation(operationId = "answerSupplierClaim", summary = "Accept or decline a claim", description = "Once, and only until the manufacturer closes its notice.")
+    @Operation(
+            operationId = "answerSupplierClaim",
+            summary = "Accept or decline a claim",
+            description = "Once, and only until the manufacturer closes its notice.")
     @APIResponse(responseCode = "204", description = "Answered")
     public Response answer(@PathParam("id") String id, SupplierClaimReplyRequest request) {
         AnsweringClaims.Outcome outcome = answering.answer(id, request.accepted(), request.words());
@@ -55,6 +70,7 @@ public class ClaimsResource {
         if (answering.all().stream().noneMatch(claim -> claim.id().equals(id))) {
             throw Requests.notFound();
         }
-        return Answers.refused("NOT_ANSWERED", "No answer was sent", List.of(Answers.Fault.of("", "quality.answer." + outcome)));
+        return Answers.refused(
+                "NOT_ANSWERED", "No answer was sent", List.of(Answers.Fault.of("", "quality.answer." + outcome)));
     }
 }

@@ -1,26 +1,27 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.quality.SendingClaims;
-import java.net.URI;
-import jakarta.ws.rs.Consumes;
-import java.util.Optional;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.web.rest.Answers;
-import jakarta.inject.Inject;
-import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.organisation.account.Allowed;
-import jakarta.ws.rs.core.Response;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Produces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.supply.quality.SendingClaims;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import java.util.List;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
 /** Sends a manufacturer's own quality notice to the suppliers that made the goods, and shows their answers. */
 @Path("quality-notices/{id}/claims")
 @Produces("application/json")
@@ -28,7 +29,9 @@ import jakarta.ws.rs.PathParam;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class NoticeClaimsResource {
-    public record SupplierClaimRequest(@Schema(description = "Within how many days the answer is wanted, 1 to 365; 7 if left out") Optional<Integer> days) {}
+    public record SupplierClaimRequest(
+            @Schema(description = "Within how many days the answer is wanted, 1 to 365; 7 if left out")
+            Optional<Integer> days) {}
 
     @Inject
     private ReadingNotices reading;
@@ -45,14 +48,21 @@ public class NoticeClaimsResource {
     }
 
     @POST
-    @Operation(operationId = "sendSupplierClaims", summary = "Send a quality notice to the suppliers", description = "Sends an own, open notice to each supplier that made some of the goods and does not have it yet. The answer has all claims of the notice.")
+    @Operation(
+            operationId = "sendSupplierClaims",
+            summary = "Send a quality notice to the suppliers",
+            description =
+                    "Sends an own, open notice to each supplier that made some of the goods and does not have it yet. The answer has all claims of the notice.")
     @APIResponseSchema(value = SupplierClaim[].class, responseCode = "201")
     public Response send(@PathParam("id") String notice, SupplierClaimRequest request) {
         demandKnown(notice);
         SendingClaims.Outcome outcome = sending.send(notice, request.days().orElse(SendingClaims.USUAL_ANSWER_DAYS));
         return outcome == SendingClaims.Outcome.SENT
-                ? Response.created(URI.create("/api/v1/quality-notices/" + notice + "/claims")).entity(claims(notice)).build()
-                : Answers.refused("NOT_SENT", "Nothing was sent", List.of(Answers.Fault.of("", "quality.send." + outcome)));
+                ? Response.created(URI.create("/api/v1/quality-notices/" + notice + "/claims"))
+                        .entity(claims(notice))
+                        .build()
+                : Answers.refused(
+                        "NOT_SENT", "Nothing was sent", List.of(Answers.Fault.of("", "quality.send." + outcome)));
     }
 
     private void demandKnown(String notice) {

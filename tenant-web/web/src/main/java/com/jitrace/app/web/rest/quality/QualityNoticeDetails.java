@@ -1,28 +1,83 @@
 package com.jitrace.app.web.rest.quality;
 
-import java.util.Optional;
 import com.jitrace.app.supply.quality.FaultDescription;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import java.util.List;
-import com.jitrace.app.web.rest.assembly.TraceReach;
-import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.supply.trace.Origin;
-public record QualityNoticeDetails(String id, QualityNotice.State state, @Schema(description = "Whether its goods were held") boolean held, @Schema(description = "The goods as the writer named them") String of, @Schema(description = "The supplier's party; empty for an own notice") String from, @Schema(description = "What is wrong") String words, String remedy, Severity severity, @Schema(description = "The writer's name") String by, @Schema(description = "Milliseconds since 1970") long writtenAt, @Schema(description = "When it reached this organisation, in milliseconds since 1970") long enteredAt, String lot, @Schema(description = "Like 7F3KQ/0-99") List<String> items, List<QualityNoticeStep> steps, @Schema(description = "For a supplier: the manufacturers that it is meant for") List<QualityNoticeDelivery> told, @Schema(description = "Left out in the state GIVEN") Optional<TraceReach> reach) {
+import com.jitrace.app.web.rest.assembly.TraceReach;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-    public record QualityNoticeStep(QualityNotice.State state, @Schema(description = "The person's name") String by, @Schema(description = "Milliseconds since 1970") long at, String words, @Schema(description = "The ids of the holds or approvals that came of it") List<String> made) {}
+public record QualityNoticeDetails(
+        String id,
+        QualityNotice.State state,
+        @Schema(description = "Whether its goods were held") boolean held,
 
-    public record QualityNoticeDelivery(String manufacturer, @Schema(description = "When it was delivered, in milliseconds since 1970; 0 if not yet") long at) {}
+        @Schema(description = "The goods as the writer named them")
+        String of,
+
+        @Schema(description = "The supplier's party; empty for an own notice")
+        String from,
+
+        @Schema(description = "What is wrong") String words,
+        String remedy,
+        Severity severity,
+        @Schema(description = "The writer's name") String by,
+        @Schema(description = "Milliseconds since 1970") long writtenAt,
+
+        @Schema(description = "When it reached this organisation, in milliseconds since 1970")
+        long enteredAt,
+
+        String lot,
+        @Schema(description = "Like 7F3KQ/0-99") List<String> items,
+        List<QualityNoticeStep> steps,
+
+        @Schema(description = "For a supplier: the manufacturers that it is meant for")
+        List<QualityNoticeDelivery> told,
+
+        @Schema(description = "Left out in the state GIVEN") Optional<TraceReach> reach) {
+
+    public record QualityNoticeStep(
+            QualityNotice.State state,
+            @Schema(description = "The person's name") String by,
+            @Schema(description = "Milliseconds since 1970") long at,
+            String words,
+
+            @Schema(description = "The ids of the holds or approvals that came of it")
+            List<String> made) {}
+
+    public record QualityNoticeDelivery(
+            String manufacturer,
+
+            @Schema(description = "When it was delivered, in milliseconds since 1970; 0 if not yet")
+            long at) {}
 
     static QualityNoticeDetails of(ReadingNotices.View view, Optional<TraceReach> reach) {
         QualityNotice notice = view.notice();
         FaultDescription fault = notice.finding();
-        return new QualityNoticeDetails(notice.id(), notice.state(), notice.isHeld(), notice.about(), notice.fromParty(), fault.words(), fault.remedy(), fault.severity(), notice.writtenByName(), notice.writtenAt(), notice.enteredAt(),
+        return new QualityNoticeDetails(
+                notice.id(),
+                notice.state(),
+                notice.isHeld(),
+                notice.about(),
+                notice.fromParty(),
+                fault.words(),
+                fault.remedy(),
+                fault.severity(),
+                notice.writtenByName(),
+                notice.writtenAt(),
+                notice.enteredAt(),
                 view.goods().lot(),
                 view.goods().items().stream().map(Origin.Stretch::name).toList(),
-                view.steps().stream().map(step -> new QualityNoticeStep(step.state(), step.byName(), step.doneAt(), step.words(), step.outcome())).toList(),
-                view.told().stream().map(one -> new QualityNoticeDelivery(one.manufacturer(), one.toldAt())).toList(),
+                view.steps().stream()
+                        .map(step -> new QualityNoticeStep(
+                                step.state(), step.byName(), step.doneAt(), step.words(), step.outcome()))
+                        .toList(),
+                view.told().stream()
+                        .map(one -> new QualityNoticeDelivery(one.manufacturer(), one.toldAt()))
+                        .toList(),
                 reach);
     }
 }

@@ -1,12 +1,42 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.supply.quality.FaultDescription;
-import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.supply.quality.QualityNotice;
-public record QualityNoticeSummary(String id, QualityNotice.State state, @Schema(description = "Whether its goods were held") boolean held, @Schema(description = "The goods as the writer named them") String of, @Schema(description = "The supplier's party; empty for an own notice") String from, @Schema(description = "What is wrong") String words, String remedy, Severity severity, @Schema(description = "The writer's name") String by, @Schema(description = "Milliseconds since 1970") long writtenAt, @Schema(description = "When it reached this organisation, in milliseconds since 1970") long enteredAt) {
+import com.jitrace.app.supply.quality.Severity;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+public record QualityNoticeSummary(
+        String id,
+        QualityNotice.State state,
+        @Schema(description = "Whether its goods were held") boolean held,
+
+        @Schema(description = "The goods as the writer named them")
+        String of,
+
+        @Schema(description = "The supplier's party; empty for an own notice")
+        String from,
+
+        @Schema(description = "What is wrong") String words,
+        String remedy,
+        Severity severity,
+        @Schema(description = "The writer's name") String by,
+        @Schema(description = "Milliseconds since 1970") long writtenAt,
+
+        @Schema(description = "When it reached this organisation, in milliseconds since 1970")
+        long enteredAt) {
     static QualityNoticeSummary of(QualityNotice notice) {
         FaultDescription fault = notice.finding();
-        return new QualityNoticeSummary(notice.id(), notice.state(), notice.isHeld(), notice.about(), notice.fromParty(), fault.words(), fault.remedy(), fault.severity(), notice.writtenByName(), notice.writtenAt(), notice.enteredAt());
+        return new QualityNoticeSummary(
+                notice.id(),
+                notice.state(),
+                notice.isHeld(),
+                notice.about(),
+                notice.fromParty(),
+                fault.words(),
+                fault.remedy(),
+                fault.severity(),
+                notice.writtenByName(),
+                notice.writtenAt(),
+                notice.enteredAt());
     }
 }

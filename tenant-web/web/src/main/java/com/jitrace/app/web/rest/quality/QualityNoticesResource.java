@@ -1,13 +1,5 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import jakarta.ws.rs.WebApplicationException;
-import com.jitrace.app.web.rest.assembly.TraceReach;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.quality.FaultDescription;
@@ -16,6 +8,9 @@ import com.jitrace.app.supply.quality.HandlingNotices;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.Severity;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.assembly.TraceReach;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -24,9 +19,14 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Quality notices about faulty goods: suppliers write them; manufacturers receive them, hold the goods back, request recalls and close them. */
 @Path("quality-notices")
@@ -35,26 +35,55 @@ import java.util.List;
 @RequestScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})
 public class QualityNoticesResource {
-    public record QualityNoticeRequest(@Schema(description = "An item (code, link or name), items like 7F3KQ/0-99, a batch, or a lot by its label or by the number in its records") String of, @Schema(description = "What is wrong, 1 to 1,000 characters") String words, @Schema(description = "What to do, 1 to 500 characters") String remedy, @Schema(enumeration = {"CRITICAL", "MAJOR", "MINOR"}) String severity) {
+    public record QualityNoticeRequest(
+            @Schema(
+                    description =
+                            "An item (code, link or name), items like 7F3KQ/0-99, a batch, or a lot by its label or by the number in its records")
+            String of,
+
+            @Schema(description = "What is wrong, 1 to 1,000 characters")
+            String words,
+
+            @Schema(description = "What to do, 1 to 500 characters")
+            String remedy,
+
+            @Schema(enumeration = {"CRITICAL", "MAJOR", "MINOR"})
+            String severity) {
         FaultDescription fault() {
             try {
                 return new FaultDescription(words, remedy, Severity.valueOf(severity));
             } catch (IllegalArgumentException e) {
-                throw Requests.refuse("FINDING", "A notice has words of 1 to " + FaultDescription.WORDS_CHARACTERS_MAX
-                        + " characters, a remedy of 1 to " + FaultDescription.REMEDY_CHARACTERS_MAX + ", and the severity CRITICAL, MAJOR or MINOR.");
+                throw Requests.refuse(
+                        "FINDING",
+                        "A notice has words of 1 to " + FaultDescription.WORDS_CHARACTERS_MAX
+                                + " characters, a remedy of 1 to " + FaultDescription.REMEDY_CHARACTERS_MAX
+                                + ", and the severity CRITICAL, MAJOR or MINOR.");
             }
         }
     }
 
-    public record GivenQualityNotice(String id, @Schema(description = "How many items it concerns") long items) {}
+    public record GivenQualityNotice(
+            String id,
 
-    public record QualityNoticeHolds(QualityNotice.State state, @Schema(description = "The ids of the new holds") List<String> holds) {}
+            @Schema(description = "How many items it concerns")
+            long items) {}
+
+    public record QualityNoticeHolds(
+            QualityNotice.State state,
+
+            @Schema(description = "The ids of the new holds")
+            List<String> holds) {}
 
     public record QualityNoticeRecallRequest(String reason, String remedy) implements RecallWords {}
 
-    public record QualityNoticeRecalls(QualityNotice.State state, @Schema(description = "Another administrator decides each at /approvals/{id}") List<String> approvals) {}
+    public record QualityNoticeRecalls(
+            QualityNotice.State state,
 
-    public record QualityNoticeClosingRequest(@Schema(description = "1 to 300 characters") String words) {}
+            @Schema(description = "Another administrator decides each at /approvals/{id}")
+            List<String> approvals) {}
+
+    public record QualityNoticeClosingRequest(
+            @Schema(description = "1 to 300 characters") String words) {}
 
     public record ClosedQualityNotice(QualityNotice.State state, List<String> made) {}
 
@@ -79,9 +108,16 @@ public class QualityNoticesResource {
     @APIResponseSchema(value = GivenQualityNotice.class, responseCode = "201")
     public Response give(QualityNoticeRequest request) {
         return switch (giving.give(request.of(), request.fault())) {
-            case GivingNotices.Given given -> Response.created(URI.create("/api/v1/quality-notices/" + given.id())).entity(new GivenQualityNotice(given.id(), given.items())).build();
+            case GivingNotices.Given given ->
+                Response.created(URI.create("/api/v1/quality-notices/" + given.id()))
+                        .entity(new GivenQualityNotice(given.id(), given.items()))
+                        .build();
             case GivingNotices.NotGiven not when not.code().equals("quality.unknown") -> throw Requests.notFound();
-            case GivingNotices.NotGiven not -> Answers.refused("NOT_GIVEN", "No notice was given", List.of(Answers.Fault.of("of", not.code(), not.argument())));
+            case GivingNotices.NotGiven not ->
+                Answers.refused(
+                        "NOT_GIVEN",
+                        "No notice was given",
+                        List.of(Answers.Fault.of("of", not.code(), not.argument())));
         };
     }
 
@@ -91,7 +127,11 @@ public class QualityNoticesResource {
     @Operation(operationId = "getQualityNotice", summary = "Get a quality notice with its steps")
     public QualityNoticeDetails one(@PathParam("id") String id) {
         ReadingNotices.View view = reading.find(id).orElseThrow(Requests::notFound);
-        return QualityNoticeDetails.of(view, view.notice().state() == QualityNotice.State.GIVEN ? Optional.empty() : Optional.of(TraceReach.of(reading.reach(view))));
+        return QualityNoticeDetails.of(
+                view,
+                view.notice().state() == QualityNotice.State.GIVEN
+                        ? Optional.empty()
+                        : Optional.of(TraceReach.of(reading.reach(view))));
     }
 
     @POST
@@ -124,7 +164,9 @@ public class QualityNoticesResource {
     private static HandlingNotices.Done done(HandlingNotices.Outcome outcome) {
         return switch (outcome) {
             case HandlingNotices.Done done -> done;
-            case HandlingNotices.NotDone not -> throw new WebApplicationException(Answers.refused("NOT_DONE", "Nothing was done", List.of(Answers.Fault.of("", not.code()))));
+            case HandlingNotices.NotDone not ->
+                throw new WebApplicationException(
+                        Answers.refused("NOT_DONE", "Nothing was done", List.of(Answers.Fault.of("", not.code()))));
             case HandlingNotices.Unknown unknown -> throw Requests.notFound();
         };
     }

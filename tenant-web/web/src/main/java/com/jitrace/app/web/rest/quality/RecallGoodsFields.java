@@ -1,9 +1,10 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.web.rest.HasAlternatives;
 import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 /** The fields with which a request names the goods of a recall. The first that is sent counts: lot, unit, batch, product. */
 public interface RecallGoodsFields extends HasAlternatives {
     @Schema(description = "The goods as a lot, by its label")

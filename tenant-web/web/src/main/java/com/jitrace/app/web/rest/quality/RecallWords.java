@@ -1,11 +1,12 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.Requests;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
 import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.web.rest.Requests;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 /** The fields with which a request words a recall. */
 public interface RecallWords {
     @Schema(description = "For consumers, 1 to 300 characters")
@@ -14,7 +15,9 @@ public interface RecallWords {
     @Schema(description = "What consumers shall do, 1 to 300 characters")
     String remedy();
 
-    record RecallTranslation(@Schema(description = "en or zh-CN") String language, String reason, String remedy) implements RecallWords {}
+    record RecallTranslation(
+            @Schema(description = "en or zh-CN") String language, String reason, String remedy)
+            implements RecallWords {}
 
     default RecallNotice notice(List<RecallTranslation> translations) {
         Map<String, RecallNotice> byLanguage = new HashMap<>();

@@ -1,18 +1,14 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.web.rest.quality.RecallWords.RecallTranslation;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.Effect;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.app.supply.recall.RecallingContents;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.quality.RecallWords.RecallTranslation;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.entry.Ranges;
@@ -27,6 +23,10 @@ import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Recalls of the signed-in brand. A recall or its lifting is requested here, and another administrator decides. */
 @Path("recalls")
@@ -35,22 +35,78 @@ import java.util.Map;
 @RequestScoped
 @Allowed(Role.BRAND_ADMIN)
 public class RecallsResource {
-    public record RecallGoods(Optional<String> lot, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> product) implements RecallGoodsFields {}
+    public record RecallGoods(
+            Optional<String> lot,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> product)
+            implements RecallGoodsFields {}
 
-    public record RecallRequest(Optional<String> lot, Optional<String> unit, Optional<String> batch, Optional<Integer> first, Optional<Integer> last, Optional<String> product, String reason, String remedy, Optional<List<RecallTranslation>> translations) implements RecallGoodsFields, RecallWords {}
+    public record RecallRequest(
+            Optional<String> lot,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> product,
+            String reason,
+            String remedy,
+            Optional<List<RecallTranslation>> translations)
+            implements RecallGoodsFields, RecallWords {}
 
-    public record ContentsRecallRequest(@Schema(description = "An item, a lot or a batch") String of, String reason, String remedy, Optional<List<RecallTranslation>> translations) implements RecallWords {}
+    public record ContentsRecallRequest(
+            @Schema(description = "An item, a lot or a batch")
+            String of,
+
+            String reason,
+            String remedy,
+            Optional<List<RecallTranslation>> translations)
+            implements RecallWords {}
 
     @Schema(description = "The items that a recall covers, by their present state")
-    public record RecallEffect(long items, @Schema(description = "By ISO 3166-2 region, which is empty where none was recorded") Map<String, Long> sold, @Schema(description = "Unsold items by their holder's party") Map<String, Long> held, @Schema(description = "Shipped and not received") long onTheWay, long notReleased, @Schema(description = "Parts that are built into another item") long builtIn, @Schema(description = "Cancelled or destroyed") long cancelled) {
+    public record RecallEffect(
+            long items,
+
+            @Schema(description = "By ISO 3166-2 region, which is empty where none was recorded")
+            Map<String, Long> sold,
+
+            @Schema(description = "Unsold items by their holder's party")
+            Map<String, Long> held,
+
+            @Schema(description = "Shipped and not received")
+            long onTheWay,
+
+            long notReleased,
+
+            @Schema(description = "Parts that are built into another item")
+            long builtIn,
+
+            @Schema(description = "Cancelled or destroyed") long cancelled) {
         static RecallEffect of(Effect effect) {
-            return new RecallEffect(effect.items(), effect.sold(), effect.held(), effect.onTheWay(), effect.notReleased(), effect.builtIn(), effect.cancelled());
+            return new RecallEffect(
+                    effect.items(),
+                    effect.sold(),
+                    effect.held(),
+                    effect.onTheWay(),
+                    effect.notReleased(),
+                    effect.builtIn(),
+                    effect.cancelled());
         }
     }
 
-    public record RecallAnswer(@Schema(description = "Another administrator decides it at /approvals/{id}") String approval, RecallEffect reach) {}
+    public record RecallAnswer(
+            @Schema(description = "Another administrator decides it at /approvals/{id}")
+            String approval,
 
-    public record ContentsRecallAnswer(@Schema(description = "Another administrator decides each at /approvals/{id}") List<String> approvals, long items) {}
+            RecallEffect reach) {}
+
+    public record ContentsRecallAnswer(
+            @Schema(description = "Another administrator decides each at /approvals/{id}")
+            List<String> approvals,
+
+            long items) {}
 
     @Inject
     private Recalling recalling;
@@ -60,7 +116,10 @@ public class RecallsResource {
 
     @POST
     @Path("simulations")
-    @Operation(operationId = "simulateRecall", summary = "See what a recall would reach", description = "Writes nothing.")
+    @Operation(
+            operationId = "simulateRecall",
+            summary = "See what a recall would reach",
+            description = "Writes nothing.")
     public RecallEffect simulate(RecallGoods request) {
         return recalling.simulate(scope(request)).map(RecallEffect::of).orElseThrow(Requests::notFound);
     }
@@ -78,16 +137,24 @@ public class RecallsResource {
     @Operation(operationId = "requestContentsRecall", summary = "Ask to recall all that contains something")
     @APIResponseSchema(value = ContentsRecallAnswer.class, responseCode = "202")
     public Response contents(ContentsRecallRequest request) {
-        return switch (contents.ask(request.of(), request.notice(request.translations().orElse(List.of())))) {
-            case RecallingContents.Asked asked -> Response.accepted(new ContentsRecallAnswer(asked.approvalIds(), asked.items())).build();
-            case RecallingContents.NotAsked not when not.code().equals("recall.too-much") -> Answers.refused("TOO_MUCH", "Nothing was asked", List.of(Answers.Fault.of("", not.code())));
+        return switch (contents.ask(
+                request.of(), request.notice(request.translations().orElse(List.of())))) {
+            case RecallingContents.Asked asked ->
+                Response.accepted(new ContentsRecallAnswer(asked.approvalIds(), asked.items()))
+                        .build();
+            case RecallingContents.NotAsked not
+            when not.code().equals("recall.too-much") ->
+                Answers.refused("TOO_MUCH", "Nothing was asked", List.of(Answers.Fault.of("", not.code())));
             case RecallingContents.NotAsked not -> throw Requests.notFound();
         };
     }
 
     @POST
     @Path("lifts")
-    @Operation(operationId = "requestRecallLift", summary = "Ask for the end of a recall", description = "Lifts it for exactly these goods.")
+    @Operation(
+            operationId = "requestRecallLift",
+            summary = "Ask for the end of a recall",
+            description = "Lifts it for exactly these goods.")
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response lift(RecallGoods request) {
         return answer(recalling.askToLift(scope(request)));
@@ -95,9 +162,10 @@ public class RecallsResource {
 
     private static Response answer(Recalling.Asking asking) {
         return switch (asking) {
-            case Recalling.Asked asked -> Response.accepted(new RecallAnswer(asked.approvalId(), RecallEffect.of(asked.effect())))
-                    .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
-                    .build();
+            case Recalling.Asked asked ->
+                Response.accepted(new RecallAnswer(asked.approvalId(), RecallEffect.of(asked.effect())))
+                        .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
+                        .build();
             case Recalling.NotAsked not -> throw Requests.notFound();
         };
     }
@@ -113,7 +181,8 @@ public class RecallsResource {
             }
             String batch = goods.batch().get();
             return goods.first().isPresent()
-                    ? new Scope.OfItems(List.of(new BatchItems(batch, Ranges.of(goods.first().get(), Requests.whole(goods.last(), "last")))))
+                    ? new Scope.OfItems(List.of(new BatchItems(
+                            batch, Ranges.of(goods.first().get(), Requests.whole(goods.last(), "last")))))
                     : new Scope.OfBatch(batch);
         } catch (Malformed e) {
             // a text that is neither an id nor a batch reference cannot name goods

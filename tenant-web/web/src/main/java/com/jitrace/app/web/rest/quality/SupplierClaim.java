@@ -1,25 +1,39 @@
 package com.jitrace.app.web.rest.quality;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import java.util.Optional;
-import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.Claim;
-import java.util.List;
+import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.Severity;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 @Schema(description = "A manufacturer's quality notice as sent to one supplier")
 public record SupplierClaim(
         String id,
         @Schema(description = "The name of the other side") String partner,
         @Schema(description = "The part number's name") String part,
-        @Schema(description = "This supplier's share of the goods, like 7F3KQ/0-99") List<String> items,
+
+        @Schema(description = "This supplier's share of the goods, like 7F3KQ/0-99")
+        List<String> items,
+
         @Schema(description = "What is wrong") String words,
         String remedy,
         Severity severity,
-        @Schema(format = "date", description = "The day by which the answer is wanted, UTC") String due,
-        @Schema(description = "SETTLED once the manufacturer has closed the notice") Claim.State state,
-        @Schema(description = "Left out until the supplier answers") Optional<SupplierClaimReply> answer) {
 
-    public record SupplierClaimReply(boolean accepted, String words, @Schema(description = "The person's name") String by, @Schema(description = "Milliseconds since 1970") long at) {
+        @Schema(format = "date", description = "The day by which the answer is wanted, UTC")
+        String due,
+
+        @Schema(description = "SETTLED once the manufacturer has closed the notice")
+        Claim.State state,
+
+        @Schema(description = "Left out until the supplier answers")
+        Optional<SupplierClaimReply> answer) {
+
+    public record SupplierClaimReply(
+            boolean accepted,
+            String words,
+            @Schema(description = "The person's name") String by,
+            @Schema(description = "Milliseconds since 1970") long at) {
         static Optional<SupplierClaimReply> of(Claim.Reply reply) {
             boolean accepted = reply.state() == Claim.State.ACCEPTED;
             return accepted || reply.state() == Claim.State.DECLINED
@@ -30,7 +44,16 @@ public record SupplierClaim(
 
     static SupplierClaim of(Claim claim) {
         FaultDescription fault = claim.fault();
-        return new SupplierClaim(claim.id(), claim.partner(), claim.part(), List.of(claim.items().split(", ", -1)), fault.words(), fault.remedy(), fault.severity(),
-                claim.due().toString(), claim.state(), SupplierClaimReply.of(claim.reply()));
+        return new SupplierClaim(
+                claim.id(),
+                claim.partner(),
+                claim.part(),
+                List.of(claim.items().split(", ", -1)),
+                fault.words(),
+                fault.remedy(),
+                fault.severity(),
+                claim.due().toString(),
+                claim.state(),
+                SupplierClaimReply.of(claim.reply()));
     }
 }

@@ -34,29 +34,54 @@ public class ApprovalsResource {
     public record ApprovalAnswer(
             String id,
             String kind,
-            @Schema(description = "What it is about, for example the reference of a batch") String subject,
-            @Schema(description = "What is asked for; the fields depend on the kind") JsonObject content,
+
+            @Schema(description = "What it is about, for example the reference of a batch")
+            String subject,
+
+            @Schema(description = "What is asked for; the fields depend on the kind")
+            JsonObject content,
+
             ApprovalRequest.State state,
             @Schema(description = "A person's name") String askedBy,
             @Schema(description = "Milliseconds since 1970") long askedAt,
-            @Schema(description = "A person's name; empty while it waits") String decidedBy,
-            @Schema(description = "Milliseconds since 1970, or 0") long decidedAt,
-            @Schema(description = "job: or submission: and its id; empty while it waits and when it was declined") String outcome) {
+
+            @Schema(description = "A person's name; empty while it waits")
+            String decidedBy,
+
+            @Schema(description = "Milliseconds since 1970, or 0")
+            long decidedAt,
+
+            @Schema(description = "job: or submission: and its id; empty while it waits and when it was declined")
+            String outcome) {
 
         static ApprovalAnswer of(ApprovalRequest request) {
             return new ApprovalAnswer(
-                    request.id(), request.kind(), request.subject(), JsonFactory.read(request.content().toString()), request.state(),
-                    request.askedByName(), request.askedAt(), request.decidedByName(), request.decidedAt(), request.outcome());
+                    request.id(),
+                    request.kind(),
+                    request.subject(),
+                    JsonFactory.read(request.content().toString()),
+                    request.state(),
+                    request.askedByName(),
+                    request.askedAt(),
+                    request.decidedByName(),
+                    request.decidedAt(),
+                    request.outcome());
         }
     }
 
-    public record ApprovalDecision(@Schema(description = "false declines the request") boolean approve) {}
+    public record ApprovalDecision(
+            @Schema(description = "false declines the request")
+            boolean approve) {}
 
     @Inject
     private TwoPersons twoPersons;
 
     @GET
-    @Operation(operationId = "listApprovals", summary = "List requests that need two people", description = "Those that the caller made or can decide, among the organisation's newest " + TwoPersons.ROWS_MAX + ".")
+    @Operation(
+            operationId = "listApprovals",
+            summary = "List requests that need two people",
+            description = "Those that the caller made or can decide, among the organisation's newest "
+                    + TwoPersons.ROWS_MAX + ".")
     public List<ApprovalAnswer> all() {
         return twoPersons.all().stream().map(ApprovalAnswer::of).toList();
     }
@@ -71,7 +96,11 @@ public class ApprovalsResource {
     @POST
     @Path("{id}/decisions")
     @Consumes("application/json")
-    @Operation(operationId = "decideApproval", summary = "Approve or decline a request", description = "Not for the person who made it. An approved request is executed at once, or becomes a job or a submission, as outcome tells.")
+    @Operation(
+            operationId = "decideApproval",
+            summary = "Approve or decline a request",
+            description =
+                    "Not for the person who made it. An approved request is executed at once, or becomes a job or a submission, as outcome tells.")
     @APIResponseSchema(value = ApprovalAnswer.class, responseCode = "200")
     public Response decide(@PathParam("id") String id, ApprovalDecision decision) {
         return answer(twoPersons.decide(id, decision.approve()));

@@ -30,18 +30,30 @@ import org.jspecify.annotations.Nullable;
 public class EventsResource {
     private static final int EVENTS_MAX = 500;
 
-    public record EventPage(List<EventAnswer> events, @Schema(description = "Send it as after with the next request") long next) {}
+    public record EventPage(
+            List<EventAnswer> events,
+
+            @Schema(description = "Send it as after with the next request")
+            long next) {}
 
     @Schema(description = "Something that happened to the organisation")
     public record EventAnswer(
             @Schema(description = "Rises with gaps") long number,
-            @Schema(description = "Like entry.sell; ignore types that you do not know") String type,
-            @Schema(description = "Identifies the event among those of its type") String key,
+
+            @Schema(description = "Like entry.sell; ignore types that you do not know")
+            String type,
+
+            @Schema(description = "Identifies the event among those of its type")
+            String key,
+
             @Schema(description = "Milliseconds since 1970") long at,
-            @Schema(description = "The fields depend on the type") JsonObject data) {
+
+            @Schema(description = "The fields depend on the type")
+            JsonObject data) {
 
         static EventAnswer of(StoredEvent event) {
-            return new EventAnswer(event.number(), event.type(), event.key(), event.happenedAt(), JsonFactory.read(event.data()));
+            return new EventAnswer(
+                    event.number(), event.type(), event.key(), event.happenedAt(), JsonFactory.read(event.data()));
         }
     }
 
@@ -51,7 +63,8 @@ public class EventsResource {
     @GET
     @Operation(operationId = "listEvents", summary = "List what happened after a number", description = "Oldest first.")
     public EventPage after(
-            @QueryParam("after") @DefaultValue("0") @Parameter(description = "0, or next of the last answer") String after,
+            @QueryParam("after") @DefaultValue("0") @Parameter(description = "0, or next of the last answer")
+                    String after,
             @QueryParam("type") @Parameter(description = "Only events of this type; may be repeated") Set<String> types,
             @QueryParam("limit") @Parameter(description = "Fewer events than " + EVENTS_MAX) @Nullable String limit) {
         if (!after.matches("[0-9]{1,18}")) {
@@ -59,6 +72,8 @@ public class EventsResource {
         }
         long last = Long.parseLong(after);
         List<StoredEvent> events = following.list(last, types, Slice.rows(limit, EVENTS_MAX));
-        return new EventPage(events.stream().map(EventAnswer::of).toList(), events.isEmpty() ? last : events.getLast().number());
+        return new EventPage(
+                events.stream().map(EventAnswer::of).toList(),
+                events.isEmpty() ? last : events.getLast().number());
     }
 }

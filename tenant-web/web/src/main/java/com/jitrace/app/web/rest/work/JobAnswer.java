@@ -10,18 +10,35 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record JobAnswer(
         String id,
         String kind,
-        @Schema(description = "What it is about, for example the reference of a batch") String subject,
+
+        @Schema(description = "What it is about, for example the reference of a batch")
+        String subject,
+
         Job.State state,
-        @Schema(description = "Whether somebody has cancelled it; it may still be running") boolean cancelAsked,
+
+        @Schema(description = "Whether somebody has cancelled it; it may still be running")
+        boolean cancelAsked,
+
         @Schema(description = "Steps done of the total") long done,
         long total,
-        @Schema(description = "Why it failed, as a stable code; else empty") String reason,
+
+        @Schema(description = "Why it failed, as a stable code; else empty")
+        String reason,
+
         @Schema(description = "The reason as a sentence") String detail,
-        @Schema(description = "A reference to what came of it, or empty") String outcome,
+
+        @Schema(description = "A reference to what came of it, or empty")
+        String outcome,
+
         @Schema(description = "A person's name") String startedBy,
         @Schema(description = "Milliseconds since 1970") long createdAt,
-        @Schema(description = "The last start in milliseconds since 1970, or 0") long startedAt,
-        @Schema(description = "Milliseconds since 1970, or 0") long endedAt,
+
+        @Schema(description = "The last start in milliseconds since 1970, or 0")
+        long startedAt,
+
+        @Schema(description = "Milliseconds since 1970, or 0")
+        long endedAt,
+
         Optional<JobFile> result) {
 
     @Schema(description = "The file that a job wrote, until it is deleted")
@@ -30,11 +47,16 @@ public record JobAnswer(
             long rows,
             long bytes,
             String sha256,
-            @Schema(description = "When it is deleted, in milliseconds since 1970") long until,
-            @Schema(description = "Its address; left out for a secret file, such as a list of codes") Optional<String> href) {
+
+            @Schema(description = "When it is deleted, in milliseconds since 1970")
+            long until,
+
+            @Schema(description = "Its address; left out for a secret file, such as a list of codes")
+            Optional<String> href) {
 
         static JobFile of(Job job, Job.Result result) {
-            Optional<String> href = result.secret() ? Optional.empty() : Optional.of("/api/v1/jobs/" + job.id() + "/result");
+            Optional<String> href =
+                    result.secret() ? Optional.empty() : Optional.of("/api/v1/jobs/" + job.id() + "/result");
             return new JobFile(result.name(), result.rows(), result.bytes(), result.sha256(), result.until(), href);
         }
     }
@@ -42,7 +64,20 @@ public record JobAnswer(
     public static JobAnswer of(Job job) {
         String detail = job.reason().isEmpty() ? "" : Texts.in(Language.ENGLISH).say(job.reason(), job.argument());
         return new JobAnswer(
-                job.id(), job.kind(), job.subject(), job.state(), job.isCancelAsked(), job.done(), job.total(), job.reason(), detail,
-                job.outcome(), job.createdByName(), job.createdAt(), job.startedAt(), job.endedAt(), job.result().map(result -> JobFile.of(job, result)));
+                job.id(),
+                job.kind(),
+                job.subject(),
+                job.state(),
+                job.isCancelAsked(),
+                job.done(),
+                job.total(),
+                job.reason(),
+                detail,
+                job.outcome(),
+                job.createdByName(),
+                job.createdAt(),
+                job.startedAt(),
+                job.endedAt(),
+                job.result().map(result -> JobFile.of(job, result)));
     }
 }

@@ -8,9 +8,9 @@ import com.jitrace.app.organisation.job.JobHistory;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
+import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -54,14 +54,18 @@ public class JobsResource {
         Role.CLERK,
         Role.AUDITOR
     })
-    @Operation(operationId = "listJobs", summary = "List jobs", description = "Newest first, " + Jobs.ROWS_MAX + " in an answer.")
+    @Operation(
+            operationId = "listJobs",
+            summary = "List jobs",
+            description = "Newest first, " + Jobs.ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = JobAnswer[].class)))
     public Response newest(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
         List<Job> rows = before == null ? jobs.newest() : history.page(before).orElseThrow(OlderRows::unknownRow);
-        return OlderRows.answer(rows.stream().map(JobAnswer::of).toList(), Jobs.ROWS_MAX, last -> "jobs?before=" + last.id());
+        return OlderRows.answer(
+                rows.stream().map(JobAnswer::of).toList(), Jobs.ROWS_MAX, last -> "jobs?before=" + last.id());
     }
 
     @GET
@@ -84,7 +88,10 @@ public class JobsResource {
     @Path("{id}/cancellations")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "cancelJob", summary = "Cancel a job", description = "For whoever started it, and for administrators. A job that has ended answers 409 JOB_OVER.")
+    @Operation(
+            operationId = "cancelJob",
+            summary = "Cancel a job",
+            description = "For whoever started it, and for administrators. A job that has ended answers 409 JOB_OVER.")
     @APIResponseSchema(value = JobAnswer.class, responseCode = "202")
     public Response cancel(@PathParam("id") String id) {
         Jobs.Cancelling outcome = jobs.cancel(id);
@@ -105,8 +112,14 @@ public class JobsResource {
     @GET
     @Path("{id}/result")
     @Produces("*/*")
-    @Operation(operationId = "downloadJobResult", summary = "Download a job's file", description = "Until the file is deleted.")
-    @APIResponse(responseCode = "200", description = "The file, with its own media type", content = @Content(mediaType = "*/*"))
+    @Operation(
+            operationId = "downloadJobResult",
+            summary = "Download a job's file",
+            description = "Until the file is deleted.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The file, with its own media type",
+            content = @Content(mediaType = "*/*"))
     public Response result(@PathParam("id") String id) {
         return jobs.result(id).map(Downloads::stream).orElseThrow(Requests::notFound);
     }

@@ -32,11 +32,18 @@ import org.jspecify.annotations.Nullable;
 public class NoticesResource {
     public record NotificationAnswer(
             long id,
-            @Schema(description = "What happened, as a stable code") String kind,
-            @Schema(description = "What it is about; the meaning depends on the kind") String argument,
+
+            @Schema(description = "What happened, as a stable code")
+            String kind,
+
+            @Schema(description = "What it is about; the meaning depends on the kind")
+            String argument,
+
             @Schema(description = "Milliseconds since 1970") long toldAt) {}
 
-    public record NotificationsSeen(@Schema(description = "The id of a notification") long upTo) {}
+    public record NotificationsSeen(
+            @Schema(description = "The id of a notification")
+            long upTo) {}
 
     @Inject
     private Notifications notifications;
@@ -51,7 +58,10 @@ public class NoticesResource {
         Role.CLERK,
         Role.AUDITOR
     })
-    @Operation(operationId = "listNotifications", summary = "List unseen notifications", description = "Newest first, " + Notifications.ROWS_MAX + " in an answer.")
+    @Operation(
+            operationId = "listNotifications",
+            summary = "List unseen notifications",
+            description = "Newest first, " + Notifications.ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
@@ -67,7 +77,10 @@ public class NoticesResource {
     @Path("seen")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "markNotificationsSeen", summary = "Mark notifications as seen", description = "The newest " + Notifications.ROWS_MAX + " unseen ones up to and including this id.")
+    @Operation(
+            operationId = "markNotificationsSeen",
+            summary = "Mark notifications as seen",
+            description = "The newest " + Notifications.ROWS_MAX + " unseen ones up to and including this id.")
     public void seen(NotificationsSeen request) {
         notifications.seen(request.upTo());
     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -23,7 +23,11 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @RequestScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class ReadModelResource {
-    public record ReadModelAnswer(@Schema(description = "Of the last projected block") long height, @Schema(description = "A hash over all rows") String digest) {}
+    public record ReadModelAnswer(
+            @Schema(description = "Of the last projected block")
+            long height,
+
+            @Schema(description = "A hash over all rows") String digest) {}
 
     @Inject
     private ReadModel model;
@@ -46,7 +50,10 @@ public class ReadModelResource {
     @POST
     @Path("rebuild")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
-    @Operation(operationId = "rebuildReadModel", summary = "Rebuild the read model", description = "Deletes it and projects it again from the first block.")
+    @Operation(
+            operationId = "rebuildReadModel",
+            summary = "Rebuild the read model",
+            description = "Deletes it and projects it again from the first block.")
     public ReadModelAnswer rebuild() {
         OrganisationId organisation = user.required().organisation();
         projector.rebuild(organisation);
@@ -54,7 +61,8 @@ public class ReadModelResource {
     }
 
     private ReadModelAnswer describe(OrganisationId organisation) {
-        long height = databases.of(organisation, session -> model.cursor(session).height());
+        long height =
+                databases.of(organisation, session -> model.cursor(session).height());
         return new ReadModelAnswer(height, databases.of(organisation, ReadModelDigest::of));
     }
 }

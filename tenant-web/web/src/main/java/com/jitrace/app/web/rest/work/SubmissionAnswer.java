@@ -7,13 +7,25 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(description = "A record that the organisation sent to the chain")
 public record SubmissionAnswer(
         long id,
-        @Schema(description = "The kind of record, like issue or ship") String subject,
+
+        @Schema(description = "The kind of record, like issue or ship")
+        String subject,
+
         SubmissionState state,
-        @Schema(description = "If REFUSED: the chain's coded reason (docs/spec/entries.md); else empty") String reason,
-        @Schema(description = "If REFUSED: the chain's message; else empty") String detail,
-        @Schema(description = "If FINAL: the height of its block; else 0") long height,
+
+        @Schema(description = "If REFUSED: the chain's coded reason (docs/spec/entries.md); else empty")
+        String reason,
+
+        @Schema(description = "If REFUSED: the chain's message; else empty")
+        String detail,
+
+        @Schema(description = "If FINAL: the height of its block; else 0")
+        long height,
+
         @Schema(description = "Milliseconds since 1970") long createdAt,
-        @Schema(description = "Not in lists. If REFUSED: what to do; else empty") Optional<String> advice) {
+
+        @Schema(description = "Not in lists. If REFUSED: what to do; else empty")
+        Optional<String> advice) {
 
     public enum SubmissionState {
         WAITING,
@@ -31,6 +43,13 @@ public record SubmissionAnswer(
 
     static SubmissionAnswer of(OutboxRow row, Optional<String> advice) {
         return new SubmissionAnswer(
-                row.id(), row.subject(), SubmissionState.of(row.state()), row.reason(), row.detail(), row.height(), row.createdAt(), advice);
+                row.id(),
+                row.subject(),
+                SubmissionState.of(row.state()),
+                row.reason(),
+                row.detail(),
+                row.height(),
+                row.createdAt(),
+                advice);
     }
 }

@@ -50,26 +50,38 @@ public class SubmissionsResource {
     private CurrentUser user;
 
     @GET
-    @Operation(operationId = "listSubmissions", summary = "List what was sent to the chain", description = "Newest first, " + ROWS_MAX + " in an answer.")
+    @Operation(
+            operationId = "listSubmissions",
+            summary = "List what was sent to the chain",
+            description = "Newest first, " + ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = SubmissionAnswer[].class)))
     public Response newest(
-            @QueryParam("state") @Parameter(description = "Only those in this state", schema = @Schema(enumeration = {"WAITING", "FINAL", "REFUSED"})) @Nullable String state,
+            @QueryParam("state")
+                    @Parameter(
+                            description = "Only those in this state",
+                            schema = @Schema(enumeration = {"WAITING", "FINAL", "REFUSED"}))
+                    @Nullable
+                    String state,
             @QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before,
             @QueryParam("limit") @Parameter(description = "Fewer rows than " + ROWS_MAX) @Nullable String limit) {
         int rowsMax = Slice.rows(limit, ROWS_MAX);
-        List<SubmissionAnswer> rows = history.before(user.required().organisation(), OlderRows.before(before), states(state), rowsMax).stream()
-                .map(row -> SubmissionAnswer.of(row, Optional.empty()))
-                .toList();
+        List<SubmissionAnswer> rows =
+                history
+                        .before(user.required().organisation(), OlderRows.before(before), states(state), rowsMax)
+                        .stream()
+                        .map(row -> SubmissionAnswer.of(row, Optional.empty()))
+                        .toList();
         String same = (state == null ? "" : "&state=" + state) + (rowsMax < ROWS_MAX ? "&limit=" + rowsMax : "");
         return OlderRows.answer(rows, rowsMax, last -> "submissions?before=" + last.id() + same);
     }
 
     private static List<OutboxRow.State> states(@Nullable String wanted) {
         List<OutboxRow.State> states = Stream.of(OutboxRow.State.values())
-                .filter(state -> wanted == null || SubmissionState.of(state).name().equals(wanted))
+                .filter(state ->
+                        wanted == null || SubmissionState.of(state).name().equals(wanted))
                 .toList();
         if (states.isEmpty()) {
             throw Requests.refuse("FILTER", "The filter \"state\" must be WAITING, FINAL or REFUSED.");
@@ -79,12 +91,18 @@ public class SubmissionsResource {
 
     @GET
     @Path("{id}")
-    @Operation(operationId = "getSubmission", summary = "Get the state of a submission", description = "WAITING, FINAL with its height, or REFUSED with the chain's reason and what to do.")
-    public SubmissionAnswer one(@PathParam("id") @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64")) String id, @BeanParam AnswerLanguage language) {
+    @Operation(
+            operationId = "getSubmission",
+            summary = "Get the state of a submission",
+            description = "WAITING, FINAL with its height, or REFUSED with the chain's reason and what to do.")
+    public SubmissionAnswer one(
+            @PathParam("id") @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64")) String id,
+            @BeanParam AnswerLanguage language) {
         if (!id.matches("[0-9]{1,18}")) {
             throw Requests.notFound();
         }
-        OutboxRow row = outbox.find(user.required().organisation(), Long.parseLong(id)).orElseThrow(Requests::notFound);
+        OutboxRow row =
+                outbox.find(user.required().organisation(), Long.parseLong(id)).orElseThrow(Requests::notFound);
         return SubmissionAnswer.of(row, Optional.of(row.advice(Texts.in(language.chosen()))));
     }
 }

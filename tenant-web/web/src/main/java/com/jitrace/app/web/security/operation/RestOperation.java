@@ -1,17 +1,17 @@
 package com.jitrace.app.web.security.operation;
 
-import java.util.Optional;
-import com.jitrace.app.organisation.account.Role;
-import java.util.stream.Stream;
 import com.jitrace.app.organisation.account.Allowed;
-import java.util.List;
-import java.util.stream.Collectors;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Consumes;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A method of a REST resource, with what its annotations demand of a request. */
 public record RestOperation(Method method) {
@@ -45,7 +45,9 @@ public record RestOperation(Method method) {
 
     /** The roles of which a caller needs one; none if anybody may call. */
     public List<Role> roles() {
-        return annotation(Allowed.class).map(allowed -> List.of(allowed.value())).orElse(List.of());
+        return annotation(Allowed.class)
+                .map(allowed -> List.of(allowed.value()))
+                .orElse(List.of());
     }
 
     public Scope scope() {

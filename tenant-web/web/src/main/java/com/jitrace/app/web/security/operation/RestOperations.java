@@ -1,10 +1,11 @@
 package com.jitrace.app.web.security.operation;
 
-import java.util.Optional;
 import java.util.Comparator;
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** Finds the REST method of a request before JAX-RS does, because scope and size are checked before the body is read or an answer is repeated. */
 public final class RestOperations {
     /** @param segments of the template, in which a parameter is written in braces */
@@ -13,11 +14,15 @@ public final class RestOperations {
             return verb.equals(askedVerb)
                     && segments.size() == asked.size()
                     && IntStream.range(0, asked.size())
-                            .allMatch(i -> isParameter(segments.get(i)) || segments.get(i).equals(asked.get(i)));
+                            .allMatch(i -> isParameter(segments.get(i))
+                                    || segments.get(i).equals(asked.get(i)));
         }
 
         int literalCharacters() {
-            return segments.stream().filter(one -> !isParameter(one)).mapToInt(String::length).sum();
+            return segments.stream()
+                    .filter(one -> !isParameter(one))
+                    .mapToInt(String::length)
+                    .sum();
         }
 
         private static boolean isParameter(String segment) {

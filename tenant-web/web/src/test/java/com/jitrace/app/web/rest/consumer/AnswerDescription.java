@@ -39,7 +39,8 @@ final class AnswerDescription {
 
     private void check(Type generic, JsonValue value, String path) {
         seen.add(path);
-        Class<?> raw = (Class<?>) (generic instanceof ParameterizedType parameterized ? parameterized.getRawType() : generic);
+        Class<?> raw =
+                (Class<?>) (generic instanceof ParameterizedType parameterized ? parameterized.getRawType() : generic);
         if (raw == Optional.class) {
             check(argument(generic, 0), value, path);
         } else if (raw == List.class) {
@@ -50,11 +51,15 @@ final class AnswerDescription {
         } else if (raw.isRecord()) {
             checkFields(raw, value.asJsonObject(), path);
         } else if (raw.isEnum()) {
-            assertThat(Stream.of(raw.getEnumConstants()).map(Object::toString)).as(path).contains(((JsonString) value).getString());
+            assertThat(Stream.of(raw.getEnumConstants()).map(Object::toString))
+                    .as(path)
+                    .contains(((JsonString) value).getString());
         } else if (raw == boolean.class || raw == Boolean.class) {
             assertThat(value).as(path).isIn(JsonValue.TRUE, JsonValue.FALSE);
         } else if (raw == int.class || raw == long.class) {
-            assertThat(value instanceof JsonNumber number && number.isIntegral()).as(path).isTrue();
+            assertThat(value instanceof JsonNumber number && number.isIntegral())
+                    .as(path)
+                    .isTrue();
         } else {
             assertThat(value).as(path).isInstanceOf(raw == String.class ? JsonString.class : raw);
         }
@@ -62,7 +67,9 @@ final class AnswerDescription {
 
     private void checkFields(Class<?> record, JsonObject object, String path) {
         List<RecordComponent> components = List.of(record.getRecordComponents());
-        assertThat(object.keySet()).as(path).isSubsetOf(components.stream().map(RecordComponent::getName).toList());
+        assertThat(object.keySet())
+                .as(path)
+                .isSubsetOf(components.stream().map(RecordComponent::getName).toList());
         for (RecordComponent component : components) {
             String field = path + "." + component.getName();
             JsonValue value = object.get(component.getName());

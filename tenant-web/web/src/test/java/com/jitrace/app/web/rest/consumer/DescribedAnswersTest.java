@@ -27,7 +27,12 @@ class DescribedAnswersTest {
     private static final long NOW = 1_798_361_000_000L;
     private static final String SHA256 = "ab".repeat(32);
     private static final IssuedItem ITEM = new IssuedItem(
-            Code.withCheck("ZZZZZ00000000000000"), new OrganisationId("0".repeat(32)), "1".repeat(32), new Gtin("09506000134352"), 0, 1);
+            Code.withCheck("ZZZZZ00000000000000"),
+            new OrganisationId("0".repeat(32)),
+            "1".repeat(32),
+            new Gtin("09506000134352"),
+            0,
+            1);
 
     @Test
     void theVerdictIsDescribed() {
@@ -50,11 +55,24 @@ class DescribedAnswersTest {
 
     private static Verdict withEverything() {
         ProductData product = new ProductData(
-                "Bag", "Of canvas", Map.of("bags.colour", "red"), List.of(SHA256), List.of("A red seam"), List.of(), List.of(),
-                List.of(new Media(SHA256, "application/pdf", 9, "Manual", "en")), Map.of());
-        ShownPart part = new ShownPart("Buckle", 2, new ShownPart.BuiltIn(NOW, NOW), ShownPart.Maker.BRAND, ShownPart.Condition.IN_ORDER);
+                "Bag",
+                "Of canvas",
+                Map.of("bags.colour", "red"),
+                List.of(SHA256),
+                List.of("A red seam"),
+                List.of(),
+                List.of(),
+                List.of(new Media(SHA256, "application/pdf", 9, "Manual", "en")),
+                Map.of());
+        ShownPart part = new ShownPart(
+                "Buckle", 2, new ShownPart.BuiltIn(NOW, NOW), ShownPart.Maker.BRAND, ShownPart.Condition.IN_ORDER);
         return new Verdict(
-                State.RECALLED, ITEM.code().value(), Optional.of(ITEM), "Works", "works.example", Optional.of(product),
+                State.RECALLED,
+                ITEM.code().value(),
+                Optional.of(ITEM),
+                "Works",
+                "works.example",
+                Optional.of(product),
                 List.of(new Verdict.Reason(Verdict.Question.STATUS, Verdict.Answer.DIFFERS, "status.recalled", "")),
                 List.of(step(1, "release"), step(2, "claim"), step(3, "recover-notice")),
                 List.of(part),

@@ -16,7 +16,10 @@ record OwnerKey(String code, SecretKey secret) {
     private static final AtomicInteger KEYS = new AtomicInteger();
 
     static OwnerKey of(String code) {
-        return new OwnerKey(code, SecretKey.ofSeed(ByteBuffer.allocate(32).putInt(KEYS.incrementAndGet()).array()));
+        return new OwnerKey(
+                code,
+                SecretKey.ofSeed(
+                        ByteBuffer.allocate(32).putInt(KEYS.incrementAndGet()).array()));
     }
 
     OwnerKey another() {

@@ -29,14 +29,20 @@ class OwnersRestIT {
 
     @Test
     void theVerdictIsAsDescribedAndAReportReachesTheBrand() {
-        JsonObject verdict = PHONE.post(path(0, "checks"), Body.of("city", "Kassel")).expect(200).object();
+        JsonObject verdict = PHONE.post(path(0, "checks"), Body.of("city", "Kassel"))
+                .expect(200)
+                .object();
         new AnswerDescription(VerdictAnswer.class).check(verdict).check(BAGS.verdict(0));
         assertThat(verdict).containsKey("proof");
         assertThat(PHONE.post(path(0, "checks"), Body.EMPTY).problem(400)).isEqualTo("FIELD_MISSING");
         assertThat(PHONE.get("items/123/" + BAGS.code(0)).problem(400)).isEqualTo("GTIN");
-        assertThat(PHONE.list("cities?name=Hamburg").getFirst().getString("region")).isEqualTo("DE-HH");
+        assertThat(PHONE.list("cities?name=Hamburg").getFirst().getString("region"))
+                .isEqualTo("DE-HH");
 
-        JsonObject receipt = PHONE.post(path(0, "reports"), Body.of("kind", "OPENED").and("shop", "Corner")).expect(201).object();
+        JsonObject receipt = PHONE.post(
+                        path(0, "reports"), Body.of("kind", "OPENED").and("shop", "Corner"))
+                .expect(201)
+                .object();
         assertThat(receipt.getString("evidence")).isEqualTo(receipt.getString("status") + "/evidence.pdf");
         JsonObject listed = BRAND.admin.list("reports").stream()
                 .filter(row -> row.getString("reference").equals(receipt.getString("reference")))
@@ -44,9 +50,12 @@ class OwnersRestIT {
                 .orElseThrow();
         assertThat(listed).doesNotContainKey("photos");
         String report = "reports/" + listed.getString("id");
-        BRAND.admin.post(report + "/answers", Body.of("status", "CLOSED").and("answer", "Thanks")).expect(204);
+        BRAND.admin
+                .post(report + "/answers", Body.of("status", "CLOSED").and("answer", "Thanks"))
+                .expect(204);
         JsonObject closed = BRAND.admin.read(report);
-        assertThat(Stream.of("serial", "shop", "status", "answer").map(closed::getString)).containsExactly(BAGS.code(0), "Corner", "CLOSED", "Thanks");
+        assertThat(Stream.of("serial", "shop", "status", "answer").map(closed::getString))
+                .containsExactly(BAGS.code(0), "Corner", "CLOSED", "Thanks");
         assertThat(closed.getJsonArray("photos")).isEmpty();
     }
 
@@ -54,30 +63,50 @@ class OwnersRestIT {
     void aMalformedBodyTellsNothingAboutTheCode() {
         String unknown = "items/" + BAGS.gtin() + "/" + Batch.UNKNOWN_CODE + "/";
         for (String call : List.of("claims", "claims/checks", "offers", "erasures", "recoveries", "transfers")) {
-            assertThat(PHONE.post(path(0, call), Body.EMPTY).expect(400).text()).isEqualTo(PHONE.post(unknown + call, Body.EMPTY).text());
+            assertThat(PHONE.post(path(0, call), Body.EMPTY).expect(400).text())
+                    .isEqualTo(PHONE.post(unknown + call, Body.EMPTY).text());
         }
-        assertThat(PHONE.post(unknown + "claims/checks", Body.of("inner", "x")).problem(422)).isEqualTo("UNKNOWN_CODE");
-        assertThat(PHONE.post(path(0, "claims/checks"), Body.of("inner", "x")).problem(422)).isEqualTo("HIDDEN_CODE");
-        assertThat(PHONE.post(path(0, "erasures"), Body.of("for", "").and("notAfter", 1.5).and("sig", "")).problem(400)).isEqualTo("FIELD_FORM");
+        assertThat(PHONE.post(unknown + "claims/checks", Body.of("inner", "x")).problem(422))
+                .isEqualTo("UNKNOWN_CODE");
+        assertThat(PHONE.post(path(0, "claims/checks"), Body.of("inner", "x")).problem(422))
+                .isEqualTo("HIDDEN_CODE");
+        assertThat(PHONE.post(
+                                path(0, "erasures"),
+                                Body.of("for", "").and("notAfter", 1.5).and("sig", ""))
+                        .problem(400))
+                .isEqualTo("FIELD_FORM");
     }
 
     @Test
     void anOwnerShowsAnItemAndReportsItStolen() {
         OwnerKey owner = claimed(1);
-        String link = PHONE.post(path(1, "proofs"), owner.request("show", "For Anna")).expect(200).object().getString("number");
+        String link = PHONE.post(path(1, "proofs"), owner.request("show", "For Anna"))
+                .expect(200)
+                .object()
+                .getString("number");
         PHONE.post(path(1, "proofs/answers"), owner.request("answer", "1234")).expect(204);
         PHONE.post(path(1, "proofs/endings"), owner.request("end", link)).expect(204);
         PHONE.post(path(1, "erasures"), owner.request("erase", "")).expect(204);
-        assertThat(PHONE.post(path(1, "erasures"), owner.request("end", "")).problem(422)).isEqualTo("SIGNATURE");
+        assertThat(PHONE.post(path(1, "erasures"), owner.request("end", "")).problem(422))
+                .isEqualTo("SIGNATURE");
 
-        byte[] file = PHONE.post(path(1, "certificates"), owner.request("certificate", "jwt")).expect(200).bytes();
-        JsonObject checked = PHONE.post("certificates/checks", Body.of("sha256", Hash.over(file).hex())).expect(200).object();
+        byte[] file = PHONE.post(path(1, "certificates"), owner.request("certificate", "jwt"))
+                .expect(200)
+                .bytes();
+        JsonObject checked = PHONE.post(
+                        "certificates/checks", Body.of("sha256", Hash.over(file).hex()))
+                .expect(200)
+                .object();
         assertThat(checked.getBoolean("holds")).isTrue();
         assertThat(checked).doesNotContainKey("code");
 
         OwnableItem item = owner.item();
-        byte[] stolen = Tag.OWNER.before(OwnersWord.signed(item.chain(), OwnersWord.Kind.STOLEN, item.name(), item.sequence()));
-        JsonObject flagged = PHONE.post(path(1, "flags"), Body.of("act", "stolen").and("sig", owner.sign(stolen))).expect(202).object();
+        byte[] stolen =
+                Tag.OWNER.before(OwnersWord.signed(item.chain(), OwnersWord.Kind.STOLEN, item.name(), item.sequence()));
+        JsonObject flagged = PHONE.post(
+                        path(1, "flags"), Body.of("act", "stolen").and("sig", owner.sign(stolen)))
+                .expect(202)
+                .object();
         APPLICATION.settle();
         JsonObject view = PHONE.read(path(1, "owner"));
         new AnswerDescription(OwnableItemAnswer.class).check(view).check(checked);
@@ -96,33 +125,53 @@ class OwnersRestIT {
         PHONE.post(path(2, "offers"), offer.and("offerSig", "")).expect(204);
 
         Body invitation = Body.of("invite", invite.key());
-        JsonObject open = PHONE.post(path(2, "offers/readings"), invitation).expect(200).object();
+        JsonObject open =
+                PHONE.post(path(2, "offers/readings"), invitation).expect(200).object();
         assertThat(open.getBoolean("present")).isFalse();
         OwnableItem item = owner.item();
-        byte[] offered = Tag.OFFER.before(
-                Transfer.Offer.signed(item.chain(), invite.key(), item.name(), open.getJsonNumber("notAfter").longValue(), item.sequence()));
-        byte[] accepted = Tag.ACCEPT.before(Transfer.Accept.signed(item.name(), taker.key(), Hash.over(offered).hex()));
+        byte[] offered = Tag.OFFER.before(Transfer.Offer.signed(
+                item.chain(),
+                invite.key(),
+                item.name(),
+                open.getJsonNumber("notAfter").longValue(),
+                item.sequence()));
+        byte[] accepted = Tag.ACCEPT.before(Transfer.Accept.signed(
+                item.name(), taker.key(), Hash.over(offered).hex()));
         Body byTaker = invitation.and("k", taker.key());
-        PHONE.post(path(2, "offers/acceptances"), byTaker.and("byInvite", invite.sign(accepted)).and("byTaker", taker.sign(accepted))).expect(202);
-        PHONE.post(path(2, "transfers"), byTaker.and("sig", owner.sign(offered))).expect(202);
+        PHONE.post(
+                        path(2, "offers/acceptances"),
+                        byTaker.and("byInvite", invite.sign(accepted)).and("byTaker", taker.sign(accepted)))
+                .expect(202);
+        PHONE.post(path(2, "transfers"), byTaker.and("sig", owner.sign(offered)))
+                .expect(202);
         APPLICATION.settle();
-        assertThat(PHONE.read(path(2, "owner")).getJsonObject("owner").getString("key")).isEqualTo(taker.key());
+        assertThat(PHONE.read(path(2, "owner")).getJsonObject("owner").getString("key"))
+                .isEqualTo(taker.key());
     }
 
     @Test
     void anOwnerKeepsAShelfAndAsksForANewKey() {
         Body shelf = Body.of("name", "5e".repeat(32));
         PHONE.post("shelves", shelf.and("content", "AAAA")).expect(204);
-        assertThat(PHONE.post("shelves/readings", shelf).object().getString("content")).isEqualTo("AAAA");
+        assertThat(PHONE.post("shelves/readings", shelf).object().getString("content"))
+                .isEqualTo("AAAA");
 
         OwnerKey owner = claimed(3);
         Body newKey = Body.of("k", owner.another().key());
         Body request = newKey.and("inner", HIDDEN_CODES.get(3)).and("words", "My phone is lost");
-        assertThat(PHONE.post(path(3, "recoveries"), request).expect(200).object().getString("stage")).isEqualTo("ASKED");
-        assertThat(PHONE.post(path(3, "recoveries/readings"), newKey).object().getString("stage")).isEqualTo("ASKED");
-        assertThat(PHONE.post(path(3, "recoveries/completions"), newKey.and("sig", "")).problem(422)).isEqualTo("RECOVERY_NOT_DUE");
+        assertThat(PHONE.post(path(3, "recoveries"), request)
+                        .expect(200)
+                        .object()
+                        .getString("stage"))
+                .isEqualTo("ASKED");
+        assertThat(PHONE.post(path(3, "recoveries/readings"), newKey).object().getString("stage"))
+                .isEqualTo("ASKED");
+        assertThat(PHONE.post(path(3, "recoveries/completions"), newKey.and("sig", ""))
+                        .problem(422))
+                .isEqualTo("RECOVERY_NOT_DUE");
         PHONE.post(path(3, "recoveries/cancellations"), newKey).expect(204);
-        assertThat(PHONE.post(path(3, "recoveries/readings"), newKey).problem(422)).isEqualTo("NOTHING_TO_DO");
+        assertThat(PHONE.post(path(3, "recoveries/readings"), newKey).problem(422))
+                .isEqualTo("NOTHING_TO_DO");
     }
 
     private static OwnerKey claimed(int index) {
@@ -130,17 +179,35 @@ class OwnersRestIT {
         OwnableItem item = owner.item();
         Body hidden = Body.of("inner", HIDDEN_CODES.get(index));
         PHONE.post(path(index, "claims/checks"), hidden).expect(204);
-        String sig = owner.sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), owner.key(), item.sequence())));
+        String sig =
+                owner.sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), owner.key(), item.sequence())));
         String today = LocalDate.now(APPLICATION.clock()).toString();
-        PHONE.post(path(index, "claims"), hidden.and("k", owner.key()).and("sig", sig).in("DE-HH").and("day", today)).expect(202);
+        PHONE.post(
+                        path(index, "claims"),
+                        hidden.and("k", owner.key()).and("sig", sig).in("DE-HH").and("day", today))
+                .expect(202);
         APPLICATION.settleAndPublish();
         return owner;
     }
 
     private static List<String> hiddenCodes() {
-        String approval = BRAND.admin.post("batches/" + BAGS.ref() + "/exports", Body.of("format", "csv")).expect(202).object().getString("approval");
-        String link = BRAND.admin.post("exports/" + BRAND.approve(approval) + "/links", Body.EMPTY).object().getString("href");
-        return BRAND.admin.get(link).expect(200).text().lines().skip(1).map(line -> line.substring(line.lastIndexOf(',') + 1)).toList();
+        String approval = BRAND.admin
+                .post("batches/" + BAGS.ref() + "/exports", Body.of("format", "csv"))
+                .expect(202)
+                .object()
+                .getString("approval");
+        String link = BRAND.admin
+                .post("exports/" + BRAND.approve(approval) + "/links", Body.EMPTY)
+                .object()
+                .getString("href");
+        return BRAND.admin
+                .get(link)
+                .expect(200)
+                .text()
+                .lines()
+                .skip(1)
+                .map(line -> line.substring(line.lastIndexOf(',') + 1))
+                .toList();
     }
 
     private static String path(int index, String call) {

@@ -18,52 +18,89 @@ import org.junit.jupiter.api.Test;
 /** Brands apply and invite partners, and operators decide, through the REST interface. */
 class AdmissionsRestIT {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final ApiClient OPERATOR = ApiClient.of(TestOrganisation.operator(APPLICATION).person(Role.OPERATOR));
+    private static final ApiClient OPERATOR =
+            ApiClient.of(TestOrganisation.operator(APPLICATION).person(Role.OPERATOR));
     private static final TestBrand BRAND = TestBrand.fresh("Licensed");
-    private static final String ORGANISATION = "organisations/" + BRAND.organisation.id().value();
+    private static final String ORGANISATION =
+            "organisations/" + BRAND.organisation.id().value();
 
     @Test
     void anApplicationIsFollowedAndDeclined() {
-        Body application = Body.of("legalName", "Rest Mill Ltd").and("displayName", "Rest Mill").and("domain", "rest-mill.example")
-                .and("prefixes", "9507123").and("contact", "Anna").and("login", "rest-mill").and("codes", 500);
-        JsonObject receipt = ApiClient.VISITOR.post("applications", application).expect(201).object();
+        Body application = Body.of("legalName", "Rest Mill Ltd")
+                .and("displayName", "Rest Mill")
+                .and("domain", "rest-mill.example")
+                .and("prefixes", "9507123")
+                .and("contact", "Anna")
+                .and("login", "rest-mill")
+                .and("codes", 500);
+        JsonObject receipt =
+                ApiClient.VISITOR.post("applications", application).expect(201).object();
         String own = "applications/keys/" + receipt.getString("key");
         assertThat(ApiClient.VISITOR.read(own).getString("stage")).isEqualTo("RECEIVED");
 
         JsonObject listed = row("applications", "reference", receipt.getString("reference"));
-        assertThat(Stream.of("legalName", "displayName", "domain").map(listed::getString)).containsExactly("Rest Mill Ltd", "Rest Mill", "rest-mill.example");
+        assertThat(Stream.of("legalName", "displayName", "domain").map(listed::getString))
+                .containsExactly("Rest Mill Ltd", "Rest Mill", "rest-mill.example");
         String path = "applications/" + listed.getString("id");
-        assertThat(OPERATOR.post(path + "/proposals", licence(500).and("licenceSeen", true)).problem(422)).isEqualTo("NOT_TAKEN");
+        assertThat(OPERATOR.post(path + "/proposals", licence(500).and("licenceSeen", true))
+                        .problem(422))
+                .isEqualTo("NOT_TAKEN");
         OPERATOR.post(path + "/declines", Body.EMPTY).expect(204);
         assertThat(ApiClient.VISITOR.read(own).getString("stage")).isEqualTo("DECLINED");
     }
 
     @Test
     void aLicenceIsProposedAndSent() {
-        assertThat(OPERATOR.post(ORGANISATION + "/licences", licence(0)).problem(400)).isEqualTo("FIELD_FORM");
-        String id = OPERATOR.record(ORGANISATION + "/licences", licence(200_000)).getString("proposal");
+        assertThat(OPERATOR.post(ORGANISATION + "/licences", licence(0)).problem(400))
+                .isEqualTo("FIELD_FORM");
+        String id =
+                OPERATOR.record(ORGANISATION + "/licences", licence(200_000)).getString("proposal");
         assertThat(row("proposals", "proposal", id)).doesNotContainKeys("toSign", "invitation");
         assertThat(OPERATOR.read("proposals/" + id)).containsKey("toSign");
-        assertThat(OPERATOR.post("proposals/" + id + "/approvals", Body.of("operator", "op1").and("signatures", JsonValue.NULL)).problem(400)).isEqualTo("FIELD_FORM");
-        assertThat(OPERATOR.post("proposals/" + id + "/declines", Body.EMPTY).problem(422)).isEqualTo("NOT_TAKEN");
+        assertThat(OPERATOR.post(
+                                "proposals/" + id + "/approvals",
+                                Body.of("operator", "op1").and("signatures", JsonValue.NULL))
+                        .problem(400))
+                .isEqualTo("FIELD_FORM");
+        assertThat(OPERATOR.post("proposals/" + id + "/declines", Body.EMPTY).problem(422))
+                .isEqualTo("NOT_TAKEN");
     }
 
     @Test
     void aPartnerIsInvitedAndAdmitted() {
-        assertThat(BRAND.admin.post("partners/invitations", Body.of("name", "Rest Shop")).problem(400)).isEqualTo("FIELD_MISSING");
-        assertThat(BRAND.admin.post("partners/invitations", Body.of("name", "Rest Shop").and("login", "rest-shop")).expect(201).object()).containsOnlyKeys("token");
-        OPERATOR.record(ORGANISATION + "/partners", Body.of("partner", row("organisations", "name", "Rest Shop").getString("id")));
+        assertThat(BRAND.admin
+                        .post("partners/invitations", Body.of("name", "Rest Shop"))
+                        .problem(400))
+                .isEqualTo("FIELD_MISSING");
+        assertThat(BRAND.admin
+                        .post(
+                                "partners/invitations",
+                                Body.of("name", "Rest Shop").and("login", "rest-shop"))
+                        .expect(201)
+                        .object())
+                .containsOnlyKeys("token");
+        OPERATOR.record(
+                ORGANISATION + "/partners",
+                Body.of("partner", row("organisations", "name", "Rest Shop").getString("id")));
 
         JsonObject partner = BRAND.admin.list("partners").getFirst();
         assertThat(partner.getString("name")).isEqualTo("Rest Shop");
-        BRAND.admin.post("partners/" + partner.getString("party") + "/addressees", Body.of("parties", List.of())).expect(204);
+        BRAND.admin
+                .post("partners/" + partner.getString("party") + "/addressees", Body.of("parties", List.of()))
+                .expect(204);
     }
 
     private static Body licence(long codes) {
-        return Body.of("codes", codes).and("until", APPLICATION.clock().millis() + Duration.ofDays(400).toMillis());
+        return Body.of("codes", codes)
+                .and(
+                        "until",
+                        APPLICATION.clock().millis() + Duration.ofDays(400).toMillis());
     }
 
     private static JsonObject row(String list, String field, String value) {
-        return OPERATOR.list(list).stream().filter(row -> row.getString(field).equals(value)).findFirst().orElseThrow();
+        return OPERATOR.list(list).stream()
+                .filter(row -> row.getString(field).equals(value))
+                .findFirst()
+                .orElseThrow();
     }
 }

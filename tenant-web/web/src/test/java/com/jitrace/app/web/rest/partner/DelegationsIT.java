@@ -17,7 +17,9 @@ class DelegationsIT {
     void aSupplierPassesItsAuthorisationOn() {
         TestPartner supplier = BRAND.newPartner("Foundry");
         TestPartner second = BRAND.newPartner("Workshop");
-        BRAND.admin.post("partners/" + supplier.party + "/addressees", Body.of("parties", List.of(second.party))).expect(204);
+        BRAND.admin
+                .post("partners/" + supplier.party + "/addressees", Body.of("parties", List.of(second.party)))
+                .expect(204);
         Body scope = TestPartner.scope("ship");
         supplier.authorise(scope.and("acts", List.of("authorise", "ship")));
         JsonObject own = supplier.supplier.list("delegations").getFirst();
@@ -25,10 +27,22 @@ class DelegationsIT {
         assertThat(BRAND.admin.list("partners/authorisations").getFirst()).doesNotContainKey("by");
 
         Body request = scope.and("authorisation", own.getString("id")).and("to", second.party);
-        assertThat(supplier.supplier.post("delegations", request.and("acts", List.of("fly"))).problem(400)).isEqualTo("ACT");
-        assertThat(supplier.supplier.post("delegations", request.and("regions", List.of("*", "DE"))).problem(400)).isEqualTo("SCOPE_FORM");
-        assertThat(supplier.supplier.post("delegations", request.and("until", Long.MAX_VALUE)).problem(400)).isEqualTo("FIELD_FORM");
+        assertThat(supplier.supplier
+                        .post("delegations", request.and("acts", List.of("fly")))
+                        .problem(400))
+                .isEqualTo("ACT");
+        assertThat(supplier.supplier
+                        .post("delegations", request.and("regions", List.of("*", "DE")))
+                        .problem(400))
+                .isEqualTo("SCOPE_FORM");
+        assertThat(supplier.supplier
+                        .post("delegations", request.and("until", Long.MAX_VALUE))
+                        .problem(400))
+                .isEqualTo("FIELD_FORM");
         String id = supplier.supplier.record("delegations", request).getString("authorisation");
-        assertThat(supplier.supplier.list("delegations")).filteredOn(row -> row.getString("id").equals(id)).map(row -> row.getString("to")).containsExactly(second.party);
+        assertThat(supplier.supplier.list("delegations"))
+                .filteredOn(row -> row.getString("id").equals(id))
+                .map(row -> row.getString("to"))
+                .containsExactly(second.party);
     }
 }

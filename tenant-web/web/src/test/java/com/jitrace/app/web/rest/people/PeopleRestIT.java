@@ -16,39 +16,66 @@ class PeopleRestIT {
 
     @Test
     void aPersonIsInvitedJoinsAndIsManaged() {
-        Body invitation = Body.of("login", "rest-anna").and("name", "Anna").and("roles", List.of("CLERK", "BRAND_USER"));
+        Body invitation =
+                Body.of("login", "rest-anna").and("name", "Anna").and("roles", List.of("CLERK", "BRAND_USER"));
         ApiClient repeating = ADMIN.with("Idempotency-Key", "invite-anna");
-        String token = repeating.post("people/invitations", invitation).expect(201).object().getString("token");
-        assertThat(repeating.post("people/invitations", invitation).expect(201).text()).isEmpty();
-        assertThat(ADMIN.get("people/access").rows("invitations").getFirst().getJsonArray("roles")).hasToString("[\"BRAND_USER\",\"CLERK\"]");
+        String token = repeating
+                .post("people/invitations", invitation)
+                .expect(201)
+                .object()
+                .getString("token");
+        assertThat(repeating.post("people/invitations", invitation).expect(201).text())
+                .isEmpty();
+        assertThat(ADMIN.get("people/access").rows("invitations").getFirst().getJsonArray("roles"))
+                .hasToString("[\"BRAND_USER\",\"CLERK\"]");
         Body acceptance = Body.of("token", token).and("password", "seven quiet herons wade");
-        assertThat(ApiClient.VISITOR.post("invitations/acceptances", acceptance).expect(201).object().getString("login")).isEqualTo("rest-anna");
+        assertThat(ApiClient.VISITOR
+                        .post("invitations/acceptances", acceptance)
+                        .expect(201)
+                        .object()
+                        .getString("login"))
+                .isEqualTo("rest-anna");
 
         String id = row("people", "login", "rest-anna").getString("id");
-        assertThat(ADMIN.post("people/" + id + "/roles", Body.of("roles", List.of("KING"))).problem(400)).isEqualTo("ROLE");
-        ADMIN.post("people/" + id + "/roles", Body.of("roles", List.of("AUDITOR"))).expect(204);
+        assertThat(ADMIN.post("people/" + id + "/roles", Body.of("roles", List.of("KING")))
+                        .problem(400))
+                .isEqualTo("ROLE");
+        ADMIN.post("people/" + id + "/roles", Body.of("roles", List.of("AUDITOR")))
+                .expect(204);
         ADMIN.post("people/" + id + "/disablings", Body.EMPTY).expect(204);
         assertThat(row("people", "id", id).getBoolean("disabled")).isTrue();
         ADMIN.post("people/" + id + "/enablings", Body.EMPTY).expect(204);
-        assertThat(ADMIN.post("password-links/accounts/" + id, Body.EMPTY).expect(201).object().getString("page")).startsWith("/console/password.xhtml?token=");
+        assertThat(ADMIN.post("password-links/accounts/" + id, Body.EMPTY)
+                        .expect(201)
+                        .object()
+                        .getString("page"))
+                .startsWith("/console/password.xhtml?token=");
 
         ADMIN.post("people/invitations", invitation.and("login", "rest-bert")).expect(201);
         ADMIN.send("DELETE", "people/invitations/rest-bert").expect(204);
         JsonObject disabled = ADMIN.list("people/security-log?kind=DISABLED").getFirst();
-        assertThat(ADMIN.get("people/security-log/export").text().lines().map(JsonFactory::read)).contains(disabled);
+        assertThat(ADMIN.get("people/security-log/export").text().lines().map(JsonFactory::read))
+                .contains(disabled);
     }
 
     @Test
     void theSecretOfAKeyIsShownOnce() {
         Body request = Body.of("label", "Till").and("scopes", List.of("READ")).and("days", 30);
         ApiClient repeating = ADMIN.with("Idempotency-Key", "key-till");
-        assertThat(repeating.post("people/keys", request).expect(201).object().getString("key")).startsWith("jtk_");
+        assertThat(repeating.post("people/keys", request).expect(201).object().getString("key"))
+                .startsWith("jtk_");
         assertThat(repeating.post("people/keys", request).expect(201).text()).isEmpty();
-        assertThat(ADMIN.post("people/keys", request.and("days", 367)).problem(400)).isEqualTo("FIELD_FORM");
-        assertThat(ADMIN.post("people/keys", request.and("scopes", List.of("MORE"))).problem(400)).isEqualTo("KEY_FORM");
+        assertThat(ADMIN.post("people/keys", request.and("days", 367)).problem(400))
+                .isEqualTo("FIELD_FORM");
+        assertThat(ADMIN.post("people/keys", request.and("scopes", List.of("MORE")))
+                        .problem(400))
+                .isEqualTo("KEY_FORM");
 
         String id = row("people/keys", "label", "Till").getString("id");
-        assertThat(ADMIN.post("people/keys/" + id + "/rotations", Body.EMPTY).expect(201).object()).containsOnlyKeys("key");
+        assertThat(ADMIN.post("people/keys/" + id + "/rotations", Body.EMPTY)
+                        .expect(201)
+                        .object())
+                .containsOnlyKeys("key");
         assertThat(row("people/keys", "id", id).getString("state")).isEqualTo("REPLACED");
         ADMIN.post("people/keys/" + id + "/revocations", Body.EMPTY).expect(204);
         assertThat(row("people/keys", "id", id).getBoolean("revoked")).isTrue();
@@ -56,6 +83,9 @@ class PeopleRestIT {
     }
 
     private static JsonObject row(String list, String field, String value) {
-        return ADMIN.list(list).stream().filter(row -> row.getString(field).equals(value)).findFirst().orElseThrow();
+        return ADMIN.list(list).stream()
+                .filter(row -> row.getString(field).equals(value))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -32,14 +32,19 @@ class WorkListsIT {
         assertThat(all).hasSizeGreaterThan(2);
         assertThat(ids(allPages("submissions?limit=2"))).isEqualTo(all);
         assertThat(BRAND.admin.list("submissions").getFirst()).doesNotContainKey("advice");
-        assertThat(BRAND.admin.read("submissions/" + all.getFirst()).getString("advice")).isEmpty();
-        assertThat(BRAND.admin.get("submissions?before=" + wine.ref() + "x").problem(400)).isEqualTo("FIELD_FORM");
+        assertThat(BRAND.admin.read("submissions/" + all.getFirst()).getString("advice"))
+                .isEmpty();
+        assertThat(BRAND.admin.get("submissions?before=" + wine.ref() + "x").problem(400))
+                .isEqualTo("FIELD_FORM");
         assertThat(BRAND.admin.get("submissions?state=sold").problem(400)).isEqualTo("FILTER");
 
         long refused = all.get(1);
         run(Sql.of("UPDATE outbox SET state = 'REFUSED' WHERE id = ?", refused));
-        Response page = BRAND.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(SubmissionsResource.class).newest("REFUSED", null, "1"));
-        assertThat(page.getHeaderString("Link")).isEqualTo("</api/v1/submissions?before=" + refused + "&state=REFUSED&limit=1>; rel=\"next\"");
+        Response page = BRAND.organisation.as(
+                Role.BRAND_ADMIN,
+                () -> APPLICATION.the(SubmissionsResource.class).newest("REFUSED", null, "1"));
+        assertThat(page.getHeaderString("Link"))
+                .isEqualTo("</api/v1/submissions?before=" + refused + "&state=REFUSED&limit=1>; rel=\"next\"");
     }
 
     @Test
@@ -53,20 +58,29 @@ class WorkListsIT {
                         "%032x".formatted(number),
                         number / 50))
                 .toArray(Sql[]::new));
-        assertThat(allPages("jobs")).map(job -> job.getString("id")).hasSize(before + added).doesNotHaveDuplicates();
-        assertThat(BRAND.admin.read("jobs/" + "0".repeat(32)).getString("startedBy")).isEqualTo("Anna");
-        assertThat(BRAND.admin.get("jobs?before=" + "f".repeat(32)).problem(400)).isEqualTo("FIELD_FORM");
+        assertThat(allPages("jobs"))
+                .map(job -> job.getString("id"))
+                .hasSize(before + added)
+                .doesNotHaveDuplicates();
+        assertThat(BRAND.admin.read("jobs/" + "0".repeat(32)).getString("startedBy"))
+                .isEqualTo("Anna");
+        assertThat(BRAND.admin.get("jobs?before=" + "f".repeat(32)).problem(400))
+                .isEqualTo("FIELD_FORM");
     }
 
     @Test
     void olderNotificationsCanBeReadAndMarkedAsSeen() {
         String account = BRAND.organisation.person(Role.BRAND_ADMIN).accountId();
-        Sql one = Sql.of("INSERT INTO notice (account_id, kind, argument, link, told_at) VALUES (?, 'test', '', '/console/', 1)", account);
+        Sql one = Sql.of(
+                "INSERT INTO notice (account_id, kind, argument, link, told_at) VALUES (?, 'test', '', '/console/', 1)",
+                account);
         run(Collections.nCopies(Notifications.ROWS_MAX + 5, one).toArray(Sql[]::new));
         List<Long> all = ids(allPages("notices"));
         assertThat(all).hasSizeGreaterThanOrEqualTo(Notifications.ROWS_MAX + 5).doesNotHaveDuplicates();
 
-        BRAND.admin.post("notices/seen", Body.of("upTo", all.get(Notifications.ROWS_MAX))).expect(204);
+        BRAND.admin
+                .post("notices/seen", Body.of("upTo", all.get(Notifications.ROWS_MAX)))
+                .expect(204);
         assertThat(ids(allPages("notices"))).isEqualTo(all.subList(0, Notifications.ROWS_MAX));
     }
 
