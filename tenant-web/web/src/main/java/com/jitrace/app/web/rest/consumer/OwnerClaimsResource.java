@@ -27,7 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Path("items/{gtin}/{serial}/claims")
 @Produces("application/json")
 @RequestScoped
-public class ClaimsResource {
+public class OwnerClaimsResource {
     public record HiddenCodeCheck(
             @Schema(description = "The hidden code") String inner) {}
 
