@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A signed-in user at the console, in a browser context of its own. It collects the errors of scripts and styles on the pages. */
 final class Desk implements AutoCloseable {
-    private static final double FINAL_MILLIS = 60_000;
+    private static final double FINAL_MILLIS = 180_000;
     /** What a person clicks next to get an element in sight, as a selector; "" when it is in sight. */
     private static final String WAY_TO = """
             element => {

@@ -33,7 +33,7 @@ final class BodyForm {
     /** @param path the way to this object for messages, like {@code "vendors[2]."} */
     BodyForm(JsonObject json, Class<?> type, String path) {
         for (RecordComponent component : type.getRecordComponents()) {
-            String name = JsonBinding.fieldName(component);
+            String name = FieldNames.of(component);
             JsonValue value = json.getOrDefault(name, JsonValue.NULL);
             if (component.getType() != Optional.class) {
                 fitting.add(name, checked(value, component.getGenericType(), path + name));

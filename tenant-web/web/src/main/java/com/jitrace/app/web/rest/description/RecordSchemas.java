@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.description;
 
-import com.jitrace.app.web.rest.JsonBinding;
+import com.jitrace.app.web.rest.FieldNames;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -51,7 +51,7 @@ final class RecordSchemas {
         Map<String, Schema> properties = new LinkedHashMap<>();
         List<String> required = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
-            String name = JsonBinding.fieldName(component);
+            String name = FieldNames.of(component);
             boolean optional = component.getType() == Optional.class;
             boolean nillable = component.getAccessor().isAnnotationPresent(JsonbNillable.class);
             Schema property = Objects.requireNonNull(schema.getProperties().get(name), type + " " + name);
