@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import com.jitrace.app.consumer.certificate.CertifyingOwners;
 import com.jitrace.app.consumer.certificate.StatusLists;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
@@ -60,7 +61,9 @@ public class CertificatesResource {
             responseCode = "200",
             description = "A W3C Bitstring Status List",
             content = {
-                @Content(mediaType = "application/json"),
+                @Content(
+                        mediaType = "application/json",
+                        schema = @Schema(type = SchemaType.OBJECT, description = "A BitstringStatusListCredential")),
                 @Content(mediaType = "application/ld+json"),
                 @Content(mediaType = "application/vc")
             })

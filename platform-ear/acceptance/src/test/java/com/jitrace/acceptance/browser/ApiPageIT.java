@@ -1,0 +1,39 @@
+package com.jitrace.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.jitrace.acceptance.SharedSite;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The page on which a programmer reads and tries the REST interface. */
+class ApiPageIT {
+    @RegisterExtension
+    static final SharedSite site = new SharedSite();
+
+    @Test
+    void aCallIsTriedWithTheTypedKeyAndNeverWithTheSession() {
+        try (Desk programmer = Desk.signIn(site, "brand-admin")) {
+            Page page = programmer.page();
+            page.navigate(site.url() + "/openapi/ui#/Movements/getWorkplace");
+            Locator call = page.locator("#operations-Movements-getWorkplace");
+            Locator status = call.locator(".live-responses-table tbody .response-col_status");
+            assertThat(call).containsText("Roles: BRAND_ADMIN, BRAND_USER, DISTRIBUTOR. Scope: READ.");
+            call.getByText("Try it out").click();
+            call.locator("button.execute").click();
+            assertThat(status).hasText("401");
+
+            page.locator("button.authorize").click();
+            page.locator(".modal-ux input").fill(site.apiKey("brand-admin"));
+            page.locator(".modal-ux button[type=submit]").click();
+            page.locator(".modal-ux .btn-done").click();
+            call.locator("button.execute").click();
+
+            assertThat(status).hasText("200");
+            assertThat(call.locator(".live-responses-table")).containsText("receivers");
+            Screenshots.ofPage(page, "api-page");
+        }
+    }
+}
