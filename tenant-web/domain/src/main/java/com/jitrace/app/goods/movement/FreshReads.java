@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /** Looks for refusals in an organisation's read model, which may lag behind the chain. */
 @ApplicationScoped
-class FreshReads {
+public class FreshReads {
     private final Databases databases;
     private final Projector projector;
 
@@ -22,7 +22,7 @@ class FreshReads {
     }
 
     /** After a hit the model is brought up to date and read again. */
-    <T> List<T> confirmed(OrganisationId self, Function<Session, List<T>> look) {
+    public <T> List<T> confirmed(OrganisationId self, Function<Session, List<T>> look) {
         List<T> found = databases.of(self, look);
         if (found.isEmpty()) {
             return found;

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.movement.UnfinishedGoods;
+import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Tracing;

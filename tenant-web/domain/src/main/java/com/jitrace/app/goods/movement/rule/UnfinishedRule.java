@@ -1,5 +1,8 @@
-package com.jitrace.app.goods.movement;
+package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.goods.movement.FreshReads;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;

@@ -1,4 +1,4 @@
-package com.jitrace.app.goods.movement;
+package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.sync.readmodel.Run;
