@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.outcome;
 
 import com.jitrace.app.text.Texts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,8 +12,22 @@ import java.util.Optional;
  * @param code key of the text that says what to do
  * @param blocked the goods and their obstacle, if that is the reason; the text then names the goods
  * @param region the place and the authorised ones, if that is the reason
+ * @param arguments for the text: {0}, {1}…; with blocked goods they follow those of the goods, from {4}
  */
-public record Refusal(String subject, String code, Optional<BlockedGoods> blocked, Optional<UncoveredRegion> region) {
+public record Refusal(
+        String subject,
+        String code,
+        Optional<BlockedGoods> blocked,
+        Optional<UncoveredRegion> region,
+        List<Object> arguments) {
+    public Refusal {
+        arguments = List.copyOf(arguments);
+    }
+
+    public Refusal(String subject, String code, Optional<BlockedGoods> blocked, Optional<UncoveredRegion> region) {
+        this(subject, code, blocked, region, List.of());
+    }
+
     public Refusal(String subject, String code, Optional<BlockedGoods> blocked) {
         this(subject, code, blocked, Optional.empty());
     }
@@ -20,8 +36,29 @@ public record Refusal(String subject, String code, Optional<BlockedGoods> blocke
         this(subject, code, Optional.empty());
     }
 
-    /** The text of a reason that names no goods. */
+    public Refusal withArguments(Object... values) {
+        return new Refusal(subject, code, blocked, region, List.of(values));
+    }
+
+    public Refusal withSubject(String name) {
+        return new Refusal(name, code, blocked, region, arguments);
+    }
+
+    /** The text; it calls blocked goods by the subject. */
     public String sentence(Texts texts) {
-        return region.map(one -> one.sentence(texts)).orElseGet(() -> texts.say(code));
+        return blocked.map(one -> sentence(texts, subject, one.goods().count(), one.other()))
+                .or(() -> region.map(one -> one.sentence(texts)))
+                .orElseGet(() -> texts.say(code, arguments.toArray()));
+    }
+
+    /**
+     * The text about blocked goods, with the names that the reader knows.
+     *
+     * @param other in place of {@link BlockedGoods#other}
+     */
+    public String sentence(Texts texts, String goods, int count, String other) {
+        List<Object> values = new ArrayList<>(List.of(goods, count, other, blocked.map(BlockedGoods::remedy).orElse("")));
+        values.addAll(arguments);
+        return texts.say(code, values.toArray());
     }
 }

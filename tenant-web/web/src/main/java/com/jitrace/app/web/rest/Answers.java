@@ -31,6 +31,10 @@ public final class Answers {
             this(subject, code, detail, Optional.empty());
         }
 
+        public static Fault of(Refusal refusal) {
+            return fault(refusal, List.of(), Texts.in(Language.ENGLISH));
+        }
+
         public static Fault of(String subject, String code, Object... arguments) {
             return new Fault(subject, code, Texts.in(Language.ENGLISH).say(code, arguments));
         }
@@ -82,7 +86,7 @@ public final class Answers {
                     String name = count == 1 && !sent.isEmpty()
                             ? LabelText.of(sent.getFirst()).serial()
                             : refusal.subject();
-                    return texts.say(refusal.code(), name, count, one.other(), one.remedy());
+                    return refusal.sentence(texts, name, count, one.other());
                 })
                 .orElseGet(() -> refusal.sentence(texts));
         return new Fault(refusal.subject(), refusal.code(), detail, unlessEmpty(sent));

@@ -54,15 +54,14 @@ public class MovementOutcome {
 
     private String sentence(Refusal refusal) {
         return refusal.blocked()
-                .map(this::sentence)
+                .map(blocked -> sentence(refusal, blocked))
                 .orElseGet(() -> (refusal.subject().isEmpty() ? "" : shell.items(refusal.subject()) + ": ")
                         + refusal.sentence(shell.text()));
     }
 
-    private String sentence(BlockedGoods blocked) {
+    private String sentence(Refusal refusal, BlockedGoods blocked) {
         String other = blocked.why() == BlockReason.UNDER_WAY ? phrases.party(blocked.other()) : blocked.other();
-        return shell.say(
-                blocked.why().code(), name(blocked.goods()), blocked.goods().count(), other, blocked.remedy());
+        return refusal.sentence(shell.text(), name(blocked.goods()), blocked.goods().count(), other);
     }
 
     /** The validators' finding about the goods, as a sentence. */

@@ -1,7 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
@@ -83,10 +82,7 @@ public class AssemblePage {
     private Recorded named(Recorded recorded) {
         return recorded instanceof Recorded.NotRecorded not
                 ? new Recorded.NotRecorded(not.refusals().stream()
-                        .map(one -> new Refusal(
-                                one.subject().matches("[0-9a-f]{32}") ? names.product(one.subject()) : one.subject(),
-                                one.code(),
-                                one.blocked()))
+                        .map(one -> one.subject().matches("[0-9a-f]{32}") ? one.withSubject(names.product(one.subject())) : one)
                         .toList())
                 : recorded;
     }
@@ -142,7 +138,7 @@ public class AssemblePage {
                 ? List.of()
                 : built.refusals().stream()
                         .map(refusal ->
-                                new Fault(shell.items(names.product(refusal.subject())), shell.say(refusal.code())))
+                                new Fault(shell.items(names.product(refusal.subject())), refusal.sentence(shell.text())))
                         .toList();
     }
 
