@@ -3,24 +3,12 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.recording.Recording;
-import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.Units;
-import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Receive;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -36,10 +24,6 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class ReceivingGoods {
-    private static final String OBSERVE = "observe";
-    private static final String SURPLUS = "surplus";
-    private static final String DAMAGED = "damaged";
-
     /**
      * A user's count of a delivery. Each text is a code or link, a unit by its label, or items of a batch counted from 0 ({@code 7F3KQ 4-9}).
      *
@@ -73,32 +57,18 @@ public class ReceivingGoods {
     }
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
-    private final SelectionResolver resolver;
-    private final Recording recording;
+    private final IncomingPieces incoming;
     private final ReadingScans scans;
-    private final PieceShares shares;
+    private final ReceiptEntries entries;
     private final ReportingDeliveries reports;
-    private final ReadModel model;
 
     @Inject
-    ReceivingGoods(
-            UnitOfWork unitOfWork,
-            Organisations organisations,
-            SelectionResolver resolver,
-            Recording recording,
-            ReadingScans scans,
-            PieceShares shares,
-            ReportingDeliveries reports,
-            ReadModel model) {
+    ReceivingGoods(UnitOfWork unitOfWork, IncomingPieces incoming, ReadingScans scans, ReceiptEntries entries, ReportingDeliveries reports) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
-        this.resolver = resolver;
-        this.recording = recording;
+        this.incoming = incoming;
         this.scans = scans;
-        this.shares = shares;
+        this.entries = entries;
         this.reports = reports;
-        this.model = model;
     }
 
     /** Compares the scanned pieces with those that are on their way to this organisation, in the scanned batches or, without a scan, in all. */
@@ -107,7 +77,7 @@ public class ReceivingGoods {
         OrganisationId self = unitOfWork.user().organisation();
         List<DeliveryComparison.Scan> sound = scans.read(self, there);
         List<DeliveryComparison.Scan> broken = scans.read(self, damaged);
-        return compare(coming(self), sound, broken);
+        return compare(incoming.of(self), sound, broken);
     }
 
     private static DeliveryComparison compare(
@@ -124,22 +94,6 @@ public class ReceivingGoods {
         return scans.stream().map(DeliveryComparison.Scan::pieces).reduce(Pieces.NONE, Pieces::or);
     }
 
-    private List<Arrival.Coming> coming(OrganisationId self) {
-        List<String> own = organisations.parties(self).stream().map(Party::id).toList();
-        return unitOfWork.inDatabaseOf(
-                self,
-                session -> model.held(session, own, ReadModel.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
-                        .map(row -> coming(session, row))
-                        .toList());
-    }
-
-    private static Arrival.Coming coming(Session session, ItemRun row) {
-        List<PackedUnit> around = new Units(session).around(row.run().state().unit());
-        return new Arrival.Coming(
-                new Pieces.Stretch(row.ref(), row.run().span()),
-                around.isEmpty() ? "" : around.get(around.size() - 1).id());
-    }
-
     /** Receives the expected pieces that came, reports damaged and missing ones to the sender, and stores the differences. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Receipt receive(Count count, Optional<PlaceInput> where) {
@@ -154,7 +108,7 @@ public class ReceivingGoods {
         if (!unread.isEmpty()) {
             return new NotReceived(unread);
         }
-        List<Arrival.Coming> coming = coming(self);
+        List<Arrival.Coming> coming = incoming.of(self);
         List<DeliveryComparison.Scan> scanned = scans.read(self, count.there());
         Pieces missing = missing(scanned, broken, absent);
         List<DeliveryComparison.Scan> sound = scanned.stream()
@@ -171,7 +125,11 @@ public class ReceivingGoods {
         if (came.or(said.missing()).or(surplus).isEmpty()) {
             return new NotReceived(List.of(new Refusal("", "capture.nothing-expected")));
         }
-        Goods goods = new Goods(arriving(self, arrival), shares.of(self, surplus), shares.of(self, said.damaged()));
+        ReceiptEntries.Counted goods = entries.goods(self, arrival, surplus, said.damaged());
+        List<Refusal> refusals = entries.refusals(self, goods, where);
+        if (!refusals.isEmpty()) {
+            return new NotReceived(refusals);
+        }
         Set<String> own = reports.own(self);
         return unitOfWork.inDatabaseOf(self, session -> {
             ReportingDeliveries.Subjects subjects = reports.subjects(session, own, said);
@@ -191,40 +149,21 @@ public class ReceivingGoods {
         return all(absent).without(singles).without(all(broken));
     }
 
-    /** The goods for the entries, by brand. */
-    private record Goods(List<BrandShare> arriving, List<BrandShare> surplus, List<BrandShare> damaged) {}
-
-    private List<BrandShare> arriving(OrganisationId self, Arrival arrival) {
-        List<BrandShare> arriving = new ArrayList<>(shares.of(self, arrival.loose()));
-        arrival.units()
-                .forEach(unit -> arriving.addAll(
-                        resolver.resolve(self, new Selection.OfUnit(unit)).shares()));
-        return arriving;
-    }
-
     private Receipt write(
             Session session,
             SignedIn who,
             Optional<PlaceInput> where,
-            Goods goods,
+            ReceiptEntries.Counted goods,
             DeliveryComparison comparison,
             ReportingDeliveries.Subjects subjects) {
-        Recorded received = recording.write(
-                session,
-                who,
-                recording.now("receive", where),
-                goods.arriving(),
-                (share, details) -> List.of(new Receive(share.goods(), details)));
+        Recorded received = entries.receive(session, who, where, goods);
         if (!(received instanceof Recorded.Waiting waiting)) {
             return new NotReceived(((Recorded.NotRecorded) received).refusals());
         }
         List<Long> rows = new ArrayList<>(waiting.outboxIds());
-        List<Long> surplus = observe(session, who, where, goods.surplus(), SURPLUS);
+        List<Long> surplus = entries.observeSurplus(session, who, where, goods);
         rows.addAll(surplus);
-        List<BrandShare> marked = goods.damaged().stream()
-                .filter(share -> shares.mayRecord(session, share, OBSERVE, where))
-                .toList();
-        rows.addAll(observe(session, who, where, marked, DAMAGED));
+        rows.addAll(entries.observeDamage(session, who, where, goods));
         long receipt = waiting.outboxIds().stream().reduce(0L, Math::max);
         reports.keep(session, subjects, receipt, unitOfWork.now());
         keep(session, who, comparison, !surplus.isEmpty());
@@ -232,17 +171,6 @@ public class ReceivingGoods {
                 .mapToInt(subject -> subject.pieces().count())
                 .sum();
         return new Received(rows, waiting.items(), reported);
-    }
-
-    private List<Long> observe(
-            Session session, SignedIn who, Optional<PlaceInput> where, List<BrandShare> goods, String kind) {
-        Recorded observed = recording.write(
-                session,
-                who,
-                recording.now(OBSERVE, where),
-                goods,
-                (share, details) -> List.of(new Observe(share.goods(), kind, details)));
-        return observed instanceof Recorded.Waiting waiting ? waiting.outboxIds() : List.of();
     }
 
     private void keep(Session session, SignedIn who, DeliveryComparison comparison, boolean observed) {

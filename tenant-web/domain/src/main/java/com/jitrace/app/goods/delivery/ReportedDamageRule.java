@@ -21,9 +21,12 @@ class ReportedDamageRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("sell");
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return movement.act().equals("sell")
-                ? BlockedGoods.refusals(databases.of(self, session -> DamagedPieces.among(session, movement.shares())))
-                : List.of();
+        return BlockedGoods.refusals(databases.of(self, session -> DamagedPieces.among(session, movement.shares())));
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
@@ -44,12 +45,17 @@ class SettlementMoves {
     private static final long ON_THE_WAY_MILLIS = 600_000;
 
     /**
-     * One entry.
+     * One step of a decision.
      *
-     * @param act the act that the authorisation must allow
+     * @param acts those of its statements
      * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
      */
-    record Move(BrandShare share, String act, long until, Recording.StatementFactory kind) {}
+    record Move(BrandShare share, List<String> acts, long until, Recording.StatementFactory kind) {
+        /** The act that the authorisation must allow. */
+        String act() {
+            return acts.getFirst();
+        }
+    }
 
     /** Goods for one entry: loose pieces, or a unit. */
     private record Parcel(Pieces pieces, String unit, Optional<ItemEvent> shipped, DeliveryState state) {}
@@ -99,7 +105,7 @@ class SettlementMoves {
             ItemEvent entry = parcel.shipped().get();
             return new Move(
                     share,
-                    CORRECT,
+                    List.of(CORRECT),
                     entry.blockTime() + Limits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
                     (one, details) -> List.of(new Correct(one.goods(), EntryName.parse(entry.entry()), details)));
         } else if (decision == DeliveryDecision.TAKE_BACK) {
@@ -107,10 +113,11 @@ class SettlementMoves {
         }
         return parcel.state() == DeliveryState.ON_THE_WAY
                 // the pieces never left the sender, so the record is completed with a receipt and a return shipment
-                ? always(
+                ? new Move(
                         share,
-                        "receive",
-                        (goods, details) -> List.of(new Receive(goods, details), new Ship(goods, sender, details)))
+                        List.of("receive", "ship"),
+                        Long.MAX_VALUE,
+                        (one, details) -> List.of(new Receive(one.goods(), details), new Ship(one.goods(), sender, details)))
                 : always(share, "ship", (goods, details) -> List.of(new Ship(goods, sender, details)));
     }
 
@@ -119,7 +126,7 @@ class SettlementMoves {
     }
 
     private static Move always(BrandShare share, String act, Statements statements) {
-        return new Move(share, act, Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
+        return new Move(share, List.of(act), Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
     }
 
     private List<Parcel> parcels(Session session, DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
@@ -168,6 +175,20 @@ class SettlementMoves {
     private static String outermost(Session session, ItemState state) {
         List<PackedUnit> around = new Units(session).around(state.unit());
         return around.isEmpty() ? "" : around.get(around.size() - 1).id();
+    }
+
+    /** The moves as the rules see them. */
+    List<Movement> movements(OrganisationId self, List<Move> moves, Optional<PlaceInput> where) {
+        return databases.of(
+                self,
+                session -> moves.stream()
+                        .flatMap(move -> move.acts().stream()
+                                .map(act -> Movement.of(
+                                        Movement.Procedure.SETTLEMENT,
+                                        act,
+                                        place(session, move.share(), where),
+                                        List.of(move.share()))))
+                        .toList());
     }
 
     /** Whether a shipment is corrected. When it is too late for that, only the receiver can return the goods. */

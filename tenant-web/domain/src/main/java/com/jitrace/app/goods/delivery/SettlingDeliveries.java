@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
@@ -39,23 +41,29 @@ public class SettlingDeliveries {
         }
     }
 
-    /**
-     * Nothing was decided.
-     *
-     * @param code key of the text that says what to do
-     */
-    public record NotSettled(String code) implements Settlement {}
+    /** Nothing was decided. */
+    public record NotSettled(Refusal refusal) implements Settlement {
+        public NotSettled(String code) {
+            this(new Refusal("", code));
+        }
+
+        public String code() {
+            return refusal.code();
+        }
+    }
 
     private final UnitOfWork unitOfWork;
     private final FollowingReports following;
     private final SettlementMoves moves;
+    private final MovementRules rules;
     private final Events events;
 
     @Inject
-    SettlingDeliveries(UnitOfWork unitOfWork, FollowingReports following, SettlementMoves moves, Events events) {
+    SettlingDeliveries(UnitOfWork unitOfWork, FollowingReports following, SettlementMoves moves, MovementRules rules, Events events) {
         this.unitOfWork = unitOfWork;
         this.following = following;
         this.moves = moves;
+        this.rules = rules;
         this.events = events;
     }
 
@@ -106,13 +114,18 @@ public class SettlingDeliveries {
             return new NotSettled("delivery.not-now");
         }
         List<SettlementMoves.Move> planned = moves.plan(self, found.get(), pieces, decision);
+        Optional<Refusal> refusal = moves.movements(self, planned, where).stream()
+                .flatMap(movement -> rules.refusals(self, movement).stream())
+                .findFirst();
         return unitOfWork.inDatabaseOf(
-                self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned));
+                self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned, refusal));
     }
 
     private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}
 
-    private Settlement settle(Session session, SignedIn who, Choice choice, List<SettlementMoves.Move> planned) {
+    /** @param refusal of a rule; it does not count when the other side is asked instead, because nothing moves then */
+    private Settlement settle(
+            Session session, SignedIn who, Choice choice, List<SettlementMoves.Move> planned, Optional<Refusal> refusal) {
         DeliveryReport report = new DeliveryReports(session).find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDecision.KEEP) {
@@ -128,10 +141,12 @@ public class SettlingDeliveries {
             return new Settled(List.of(), DeliveryDecision.ASK_BACK, items);
         } else if (!allowed) {
             return new NotSettled("capture.not-authorised");
+        } else if (refusal.isPresent()) {
+            return new NotSettled(refusal.get());
         }
         Recorded recorded = moves.write(session, who, planned, choice.where());
         if (recorded instanceof Recorded.NotRecorded not) {
-            return new NotSettled(not.refusals().get(0).code());
+            return new NotSettled(not.refusals().getFirst());
         }
         List<Long> rows = ((Recorded.Waiting) recorded).outboxIds();
         report.decided(rows.stream().reduce(0L, Math::max));

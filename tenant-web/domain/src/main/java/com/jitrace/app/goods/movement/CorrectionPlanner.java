@@ -1,22 +1,15 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.Units;
-import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Plans corrections of own records. The first record stays on the chain; a further entry restores the state before it, for the goods that no
@@ -32,44 +24,34 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 class CorrectionPlanner {
-    private final Databases databases;
-    private final Organisations organisations;
-    private final Outbox outbox;
+    private final CertifiedRecords records;
+    private final MovementRules rules;
     private final Recording recording;
-    private final CodeLookup codeLookup;
 
     @Inject
-    CorrectionPlanner(
-            Databases databases,
-            Organisations organisations,
-            Outbox outbox,
-            Recording recording,
-            CodeLookup codeLookup) {
-        this.databases = databases;
-        this.organisations = organisations;
-        this.outbox = outbox;
+    CorrectionPlanner(CertifiedRecords records, MovementRules rules, Recording recording) {
+        this.records = records;
+        this.rules = rules;
         this.recording = recording;
-        this.codeLookup = codeLookup;
     }
 
     MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
         OrganisationId self = who.organisation();
-        Optional<Outbox.Certified> found = databases.of(self, session -> outbox.certified(session, submission));
+        Optional<Outbox.Certified> found = records.find(self, submission);
         if (found.isEmpty()) {
             return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
         List<Statement> movements = certified.statements().stream()
-                .filter(s -> s instanceof Movement && !(s instanceof Correct))
+                .filter(s -> s instanceof com.jitrace.chain.entry.Movement && !(s instanceof Correct))
                 .toList();
-        Optional<Party> party = organisations.partyById(certified.partyId());
-        if (movements.isEmpty() || party.isEmpty()) {
+        List<BrandShare> shares = records.shares(
+                self, certified, movements.stream().map(CorrectionPlanner::goods).toList());
+        if (shares.isEmpty()) {
             return MovementPlan.refused("", "capture.not-correctable");
         }
-        List<BrandShare> shares = movements.stream()
-                .map(s -> share(self, party.get(), ((Movement) s).goods()))
-                .toList();
-        return new MovementPlan.Ready(session -> {
+        List<Refusal> refusals = rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, "correct", where, shares));
+        return MovementPlan.unless(refusals, session -> {
             List<BrandShare> one = List.of(merged(shares));
             return recording.write(
                     session,
@@ -78,31 +60,13 @@ class CorrectionPlanner {
                     one,
                     (share, details) -> movements.stream()
                             .<Statement>map(s -> new Correct(
-                                    ((Movement) s).goods(),
+                                    goods(s),
                                     new EntryName(
                                             certified.batchId(),
                                             certified.statements().indexOf(s)),
                                     details))
                             .toList());
         });
-    }
-
-    private BrandShare share(OrganisationId self, Party party, Goods goods) {
-        Set<String> refs = goods instanceof Goods.Loose loose
-                ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
-                : databases.of(
-                        self,
-                        session -> new Units(session)
-                                .contents(((Goods.OfUnit) goods).unit()).stream()
-                                        .map(row -> row.ref())
-                                        .collect(Collectors.toSet()));
-        Set<String> products = refs.stream()
-                .map(codeLookup::locateFirst)
-                .flatMap(Optional::stream)
-                .map(IssuedItem::productId)
-                .collect(Collectors.toSet());
-        int count = goods instanceof Goods.Loose ? (int) goods.touches() : 0;
-        return new BrandShare(party, party.tenant().equals(self), goods, products, count);
     }
 
     private static BrandShare merged(List<BrandShare> shares) {
@@ -115,5 +79,9 @@ class CorrectionPlanner {
                 first.goods(),
                 products,
                 shares.stream().mapToInt(BrandShare::count).sum());
+    }
+
+    private static Goods goods(Statement movement) {
+        return ((com.jitrace.chain.entry.Movement) movement).goods();
     }
 }

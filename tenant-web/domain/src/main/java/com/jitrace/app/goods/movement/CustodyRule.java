@@ -45,6 +45,11 @@ public class CustodyRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return procedure == Movement.Procedure.PLAIN;
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(reads.confirmed(
                 self, session -> movement.itemByItem() ? piecewise(session, movement) : look(session, movement)));

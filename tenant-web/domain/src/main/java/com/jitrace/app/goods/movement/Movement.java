@@ -10,21 +10,47 @@ import java.util.Optional;
  *
  * @param act as entries write it, like "ship"
  * @param where the place; of a file's rows only the region
- * @param shares the goods, by brand
+ * @param shares the goods, by brand. For "assemble" and "disassemble" the first is the item, and the others are its parts with codes. Counted
+ *     pieces ("stock") have no codes, so only the products and the count of their share have a meaning.
  * @param around the existing unit into which goods are packed or out of which they are taken, or ""
  * @param itemByItem whether refusals must name items even where these fill a case, as for the rows of a file
  */
 public record Movement(
-        String act, Optional<PlaceInput> where, List<BrandShare> shares, String around, boolean itemByItem) {
+        Procedure procedure,
+        String act,
+        Optional<PlaceInput> where,
+        List<BrandShare> shares,
+        String around,
+        boolean itemByItem) {
+    /** How a movement comes about. All but the plain one check authorisation and custody in their own way before they are recorded. */
+    public enum Procedure {
+        /** Goods are released, packed, unpacked, shipped, received, sold or returned, one selection or a whole file at a time. */
+        PLAIN,
+        /** The expected pieces of a counted delivery are received. */
+        COUNTED_RECEIPT,
+        /** Pieces that were reported as missing or damaged are shipped, received or written off, or their shipment is corrected. */
+        SETTLEMENT,
+        /** An earlier record is corrected. */
+        CORRECTION,
+        /** Parts are received at a gate, or sent back from it. */
+        GATE,
+        /** Parts are built in, taken out, scrapped or counted. */
+        ASSEMBLY
+    }
+
     public Movement {
         shares = List.copyOf(shares);
     }
 
     public static Movement of(String act, Optional<PlaceInput> where, List<BrandShare> shares) {
-        return new Movement(act, where, shares, "", false);
+        return of(Procedure.PLAIN, act, where, shares);
+    }
+
+    public static Movement of(Procedure procedure, String act, Optional<PlaceInput> where, List<BrandShare> shares) {
+        return new Movement(procedure, act, where, shares, "", false);
     }
 
     public static Movement ofEachItem(String act, Optional<PlaceInput> where, List<BrandShare> shares) {
-        return new Movement(act, where, shares, "", true);
+        return new Movement(Procedure.PLAIN, act, where, shares, "", true);
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.List;
 
-/** A reason to refuse movements. Each bean of this type is asked before a page, a program or a file records one. */
+/** A reason to refuse movements. Each bean of this type is asked before one is recorded, whatever its procedure. */
 public interface MovementRule {
     /** The rules of a stage are asked only when no earlier stage has refused. */
     enum Stage {
@@ -19,6 +19,11 @@ public interface MovementRule {
 
     default Stage stage() {
         return Stage.CONDITION;
+    }
+
+    /** Whether the rule is asked about such movements. A gate that no rule applies to spends no query on the rules. */
+    default boolean appliesTo(Movement.Procedure procedure, String act) {
+        return true;
     }
 
     /** Why the organisation cannot record the movement; empty if it can. Called outside any transaction, also for dry runs, so it changes nothing. */

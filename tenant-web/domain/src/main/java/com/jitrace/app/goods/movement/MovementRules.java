@@ -25,6 +25,11 @@ public class MovementRules {
                 .toList();
     }
 
+    /** Whether any rule applies, for callers that would need queries to describe the movement. */
+    public boolean anyAppliesTo(Movement.Procedure procedure, String act) {
+        return rules.stream().anyMatch(rule -> rule.appliesTo(procedure, act));
+    }
+
     /** The refusals of the first stage that has any; empty when the movement can be recorded. */
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return refusals(self, movement, refusal -> false);
@@ -39,7 +44,7 @@ public class MovementRules {
     List<Refusal> refusals(OrganisationId self, Movement movement, Predicate<Refusal> mended) {
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             List<Refusal> refusals = rules.stream()
-                    .filter(rule -> rule.stage() == stage)
+                    .filter(rule -> rule.stage() == stage && rule.appliesTo(movement.procedure(), movement.act()))
                     .flatMap(rule -> rule.refusals(self, movement).stream())
                     .filter(mended.negate())
                     .distinct()

@@ -46,9 +46,12 @@ public record Refusal(
 
     /** The text; it calls blocked goods by the subject. */
     public String sentence(Texts texts) {
-        return blocked.map(one -> sentence(texts, subject, one.goods().count(), one.other()))
-                .or(() -> region.map(one -> one.sentence(texts)))
-                .orElseGet(() -> texts.say(code, arguments.toArray()));
+        return region.map(one -> one.sentence(texts)).orElseGet(() -> texts.say(code, textArguments().toArray()));
+    }
+
+    /** All arguments of the text, with those of blocked goods. */
+    public List<Object> textArguments() {
+        return blocked.map(one -> textArguments(subject, one.goods().count(), one.other())).orElse(arguments);
     }
 
     /**
@@ -57,8 +60,12 @@ public record Refusal(
      * @param other in place of {@link BlockedGoods#other}
      */
     public String sentence(Texts texts, String goods, int count, String other) {
+        return texts.say(code, textArguments(goods, count, other).toArray());
+    }
+
+    private List<Object> textArguments(String goods, int count, String other) {
         List<Object> values = new ArrayList<>(List.of(goods, count, other, blocked.map(BlockedGoods::remedy).orElse("")));
         values.addAll(arguments);
-        return texts.say(code, values.toArray());
+        return values;
     }
 }

@@ -57,7 +57,7 @@ public record AssemblySnapshot(
         refusals = List.copyOf(refusals);
     }
 
-    AssemblySnapshot withInside(Map<String, Long> pieces) {
+    public AssemblySnapshot withInside(Map<String, Long> pieces) {
         return new AssemblySnapshot(item, parts, counted, pieces, refusals);
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.organisation.approval;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -24,6 +26,11 @@ public interface Decidable {
         return true;
     }
 
+    /** What keeps the request from being executed now. It runs just before {@link #execute}, but outside any transaction. */
+    default Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
+        return Optional.empty();
+    }
+
     /**
      * Executes the request in the deciding user's transaction on the organisation's database. Only this database can be read, so the request must
      * contain everything else, for example the brand's party. Return {@link Hindered} before anything is written.
@@ -44,5 +51,9 @@ public interface Decidable {
      *
      * @param code key of the text that says what to do
      */
-    record Hindered(String code, String argument) implements Execution {}
+    record Hindered(String code, List<Object> arguments) implements Execution {
+        public Hindered(String code, String argument) {
+            this(code, List.<Object>of(argument));
+        }
+    }
 }

@@ -38,7 +38,12 @@ public class TwoPersons {
      *
      * @param code key of the text that says what to do
      */
-    public record Hindered(String code, String argument) implements Decision {}
+    public record Hindered(String code, List<Object> arguments) implements Decision {
+        /** The first argument of the text, or "". */
+        public String argument() {
+            return arguments.isEmpty() ? "" : String.valueOf(arguments.getFirst());
+        }
+    }
 
     /** The signed-in user made the request and cannot decide it. */
     public record OwnRequest() implements Decision {}
@@ -83,11 +88,16 @@ public class TwoPersons {
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
-        Optional<ApprovalRequest> tooClose = find(id).filter(request -> approve && isFor(request, who))
-                .filter(request -> sponsors.anotherMustDecide(
+        Optional<ApprovalRequest> approved = find(id).filter(request -> approve && isFor(request, who));
+        Optional<ApprovalRequest> tooClose = approved.filter(request -> sponsors.anotherMustDecide(
                         who, request.askedBy(), handler(request.kind()).deciders()));
         if (tooClose.isPresent()) {
-            return new Hindered("approvals.sponsored", tooClose.get().askedByName());
+            return new Hindered("approvals.sponsored", List.of(tooClose.get().askedByName()));
+        }
+        Optional<Decidable.Hindered> hindered =
+                approved.flatMap(request -> handler(request.kind()).check(who, request));
+        if (hindered.isPresent()) {
+            return new Hindered(hindered.get().code(), hindered.get().arguments());
         }
         return unitOfWork.inDatabaseOf(who.organisation(), session -> {
             // The lock comes before any other read, so that the second of two simultaneous decisions sees the first
@@ -118,7 +128,7 @@ public class TwoPersons {
         }
         Decidable.Execution execution = handler.execute(session, who, request);
         if (execution instanceof Decidable.Hindered hindered) {
-            return new Hindered(hindered.code(), hindered.argument());
+            return new Hindered(hindered.code(), hindered.arguments());
         }
         request.decided(
                 who, ApprovalRequest.State.APPROVED, ((Decidable.Executed) execution).reference(), unitOfWork.now());

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -10,14 +9,11 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -41,7 +37,6 @@ public class AssemblingItems {
     /** Most lots in one assembly. */
     public static final int LOTS_MAX = 500;
 
-    private static final int LABEL_CHARACTERS_MAX = 40;
 
     /**
      * The scanned codes.
@@ -62,23 +57,18 @@ public class AssemblingItems {
     }
 
     private final UnitOfWork unitOfWork;
-    private final AssemblyRecorder building;
-    private final Catalogue catalogue;
+    private final BenchReader reader;
     private final LotPicker picker;
-    private final Organisations organisations;
+    private final BenchMovements movements;
+    private final CountedFlows flows;
 
     @Inject
-    AssemblingItems(
-            UnitOfWork unitOfWork,
-            AssemblyRecorder building,
-            Catalogue catalogue,
-            LotPicker picker,
-            Organisations organisations) {
+    AssemblingItems(UnitOfWork unitOfWork, BenchReader reader, LotPicker picker, BenchMovements movements, CountedFlows flows) {
         this.unitOfWork = unitOfWork;
-        this.building = building;
-        this.catalogue = catalogue;
+        this.reader = reader;
         this.picker = picker;
-        this.organisations = organisations;
+        this.movements = movements;
+        this.flows = flows;
     }
 
     /** Compares the scanned parts with the bill of material; writes nothing. */
@@ -92,13 +82,13 @@ public class AssemblingItems {
 
     private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Party, LotPicker.Picked> pick) {
         OrganisationId self = unitOfWork.user().organisation();
-        return (scanned.counted().isEmpty() ? Optional.<Party>empty() : organisations.findParty(self, self))
+        return (scanned.counted().isEmpty() ? Optional.<Party>empty() : picker.brandParty(self))
                 .map(brand -> unitOfWork.inDatabaseOf(self, session -> pick.apply(session, brand)))
                 .orElseGet(() -> new LotPicker.Picked(scanned, Set.of(), List.of()));
     }
 
     private AssemblySnapshot look(LotPicker.Picked picked) {
-        return building.look(
+        return reader.look(
                 picked.scanned().item(),
                 picked.scanned().parts(),
                 picked.scanned().counted());
@@ -166,7 +156,8 @@ public class AssemblingItems {
         AssemblySnapshot bench = look(picked);
         AsBuilt built = compare(bench, picked, whole);
         return built.refusals().isEmpty() && bench.item().isPresent()
-                ? building.assemble(
+                ? movements.build(
+                        AssemblyRecorder.ASSEMBLE,
                         work(
                                 bench,
                                 step(
@@ -183,7 +174,7 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return refused(new Refusal("", "capture.too-many-items"));
         }
-        AssemblySnapshot alone = building.look(scanned.item(), List.of(), List.of());
+        AssemblySnapshot alone = reader.look(scanned.item(), List.of(), List.of());
         if (alone.item().isEmpty()) {
             return new Recorded.NotRecorded(alone.refusals());
         }
@@ -204,7 +195,8 @@ public class AssemblingItems {
             refusals.add(new Refusal("", "assembly.no-parts"));
         }
         return refusals.isEmpty() && bench.item().isPresent()
-                ? building.disassemble(
+                ? movements.build(
+                        AssemblyRecorder.DISASSEMBLE,
                         work(
                                 bench,
                                 step(
@@ -234,45 +226,25 @@ public class AssemblingItems {
         }
         List<AssemblySnapshot.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
                 ? List.of()
-                : building.look("", codes, List.of()).parts();
-        return building.scrap(new Selection.Codes(codes), where, step(BenchStep.Kind.SCRAPPED, reason, items));
+                : reader.look("", codes, List.of()).parts();
+        return movements.scrap(new Selection.Codes(codes), where, step(BenchStep.Kind.SCRAPPED, reason, items));
     }
 
     /** Records counted pieces of a lot of an own product, named by its printed label: they come into stock, go out, or are handed over. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
     public Recorded count(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
-        if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
-            return refused(new Refusal(label, "capture.lot-form"));
-        }
-        boolean own = unitOfWork.inOwnDatabase(
-                session -> catalogue.find(session, product).isPresent());
-        if (!own) {
-            return refused(new Refusal(product, "assembly.bill-product"));
-        }
-        return flow(flow).orElseGet(() -> building.countLabelled(product, label.trim(), flow, where));
+        return flows.ofOwnLot(product, label, flow, where);
     }
 
     /** The same for a lot of a brand for which this organisation works, by its id on the chain. */
     public Recorded count(OrganisationId brand, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
-        return lot.matches("[0-9a-f]{32}")
-                ? flow(flow).orElseGet(() -> building.count(brand, flow, lot, where))
-                : refused(new Refusal(lot, "assembly.lot-unknown"));
+        return flows.ofLot(brand, lot, flow, where);
     }
 
     /** Counted pieces that this organisation holds. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
-    public List<AssemblyRecorder.Balance> stock() {
-        return building.balances();
-    }
-
-    private static Optional<Recorded> flow(AssemblyRecorder.Flow flow) {
-        if (flow.quantity() < 1 || flow.quantity() > Limits.NUMBER_MAX) {
-            return Optional.of(refused(new Refusal("", "assembly.quantity")));
-        }
-        boolean over = flow.way() == Stock.Flow.OVER;
-        return over != flow.to().filter(to -> to.matches("[0-9a-f]{32}")).isPresent()
-                ? Optional.of(refused(new Refusal("", "capture.unknown-addressee")))
-                : Optional.empty();
+    public List<CountedLots.Balance> stock() {
+        return reader.balances();
     }
 
     private static Recorded refused(Refusal refusal) {

@@ -2,7 +2,6 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -24,16 +23,16 @@ import org.hibernate.Session;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
 public class CheckingItems {
     private final Databases databases;
-    private final AssemblyRecorder building;
+    private final BenchReader reader;
     private final UnfinishedItems unfinished;
     private final CurrentUser user;
     private final Clock clock;
 
     @Inject
     CheckingItems(
-            Databases databases, AssemblyRecorder building, UnfinishedItems unfinished, CurrentUser user, Clock clock) {
+            Databases databases, BenchReader reader, UnfinishedItems unfinished, CurrentUser user, Clock clock) {
         this.databases = databases;
-        this.building = building;
+        this.reader = reader;
         this.unfinished = unfinished;
         this.user = user;
         this.clock = clock;
@@ -48,7 +47,7 @@ public class CheckingItems {
             return List.of(new Refusal("", "receiving.words"));
         }
         SignedIn who = user.required();
-        AssemblySnapshot bench = building.look(codes.getFirst(), codes, List.of());
+        AssemblySnapshot bench = reader.look(codes.getFirst(), codes, List.of());
         return databases.of(who.organisation(), session -> {
             List<Refusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.BlockedParts;
@@ -25,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -42,17 +45,24 @@ class LotPicker {
      */
     record Picked(AssemblingItems.Scanned scanned, Set<String> products, List<Refusal> refusals) {}
 
+    private final Organisations organisations;
     private final ReadModel model;
     private final Lots lots;
     private final CodeLookup codes;
     private final Outbox outbox;
 
     @Inject
-    LotPicker(ReadModel model, Lots lots, CodeLookup codes, Outbox outbox) {
+    LotPicker(Organisations organisations, ReadModel model, Lots lots, CodeLookup codes, Outbox outbox) {
+        this.organisations = organisations;
         this.model = model;
         this.lots = lots;
         this.codes = codes;
         this.outbox = outbox;
+    }
+
+    /** Only a brand picks pieces, from its own stock. Call it outside transactions. */
+    Optional<Party> brandParty(OrganisationId self) {
+        return organisations.findParty(self, self);
     }
 
     /** Picks the first usable pieces in the brand's stock. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -20,6 +21,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hibernate.Session;
@@ -36,8 +38,19 @@ public class ClearingGates {
     /** The numbers of parts that came in and that did not. */
     public record Cleared(int in, int out) implements Outcome {}
 
-    /** @param code key of the text that says why */
-    public record NotCleared(String code) implements Outcome {}
+    /** Nothing was changed. */
+    public record NotCleared(Refusal refusal) implements Outcome {
+        public NotCleared(String code) {
+            this(new Refusal("", code));
+        }
+
+        public String code() {
+            return refusal.code();
+        }
+    }
+
+    /** A part or unit at a gate. */
+    private record WaitingGoods(GateArrival arrival, List<KnownPart> parts) {}
 
     private final UnitOfWork unitOfWork;
     private final ReadModel model;
@@ -66,26 +79,42 @@ public class ClearingGates {
             return new NotCleared("receiving.words");
         }
         OwnParties self = finding.self(unitOfWork.user().organisation());
-        Matcher name = PART.matcher(goods);
+        Optional<Refusal> refusal = refusal(self, GateMovement.SHIP, session -> waiting(session, self, goods));
+        if (refusal.isPresent()) {
+            return new NotCleared(refusal.get());
+        }
         return unitOfWork.inDatabaseOf(self.organisation(), session -> {
             DecisionLog.lock(session);
-            if (name.matches()) {
-                return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
-                        .filter(part -> part.facts().where() != ScanFacts.Whereabouts.ARRIVING_IN_UNIT)
-                        .filter(part -> lies(part) && !isBuiltIn(session, part))
-                        .map(part -> sendBack(session, self, part.item(), List.of(part.loose()), words))
-                        .orElse(GONE);
-            }
-            return units.now(session, self, goods)
-                    .filter(ClearingGates::lies)
-                    .map(unit -> sendBack(
-                            session,
-                            self,
-                            new PartUnit(unit.id(), unit.parts().size(), List.of()),
-                            unit.parts(),
-                            words))
+            return waiting(session, self, goods)
+                    .map(found -> sendBack(session, self, found.arrival(), found.parts(), words))
                     .orElse(GONE);
         });
+    }
+
+    private Optional<WaitingGoods> waiting(Session session, OwnParties self, String goods) {
+        Matcher name = PART.matcher(goods);
+        if (name.matches()) {
+            return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
+                    .filter(part -> part.facts().where() != ScanFacts.Whereabouts.ARRIVING_IN_UNIT)
+                    .filter(part -> lies(part) && !isBuiltIn(session, part))
+                    .map(part -> new WaitingGoods(part.item(), List.of(part.loose())));
+        }
+        return units.now(session, self, goods)
+                .filter(ClearingGates::lies)
+                .map(unit -> new WaitingGoods(new PartUnit(unit.id(), unit.parts().size(), List.of()), unit.parts()));
+    }
+
+    /** Asks the rules for movements, before the gates are locked. */
+    private Optional<Refusal> refusal(OwnParties self, String act, Function<Session, Optional<WaitingGoods>> find) {
+        if (!finding.hasRules(act)) {
+            return Optional.empty();
+        }
+        Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
+                self.organisation(),
+                session -> find.apply(session)
+                        .map(found -> new GateMovement(
+                                act, gate(session, found.parts()).region(), found.arrival().goods(), found.parts())));
+        return movement.flatMap(one -> finding.refusal(self.organisation(), one));
     }
 
     private boolean isBuiltIn(Session session, KnownPart part) {
@@ -139,6 +168,10 @@ public class ClearingGates {
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
         OwnParties self = finding.self(unitOfWork.user().organisation());
+        Optional<Refusal> refusal = refusal(self, GateMovement.RECEIVE, session -> waiting(session, self, unit));
+        if (refusal.isPresent()) {
+            return new NotCleared(refusal.get());
+        }
         return unitOfWork.inDatabaseOf(self.organisation(), session -> {
             DecisionLog.lock(session);
             return units.now(session, self, unit)

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -26,13 +29,15 @@ class FactFinding {
     private final Organisations organisations;
     private final ReadModel model;
     private final KnownRights rights;
+    private final MovementRules rules;
     private final Clock clock;
 
     @Inject
-    FactFinding(Organisations organisations, ReadModel model, KnownRights rights, Clock clock) {
+    FactFinding(Organisations organisations, ReadModel model, KnownRights rights, MovementRules rules, Clock clock) {
         this.organisations = organisations;
         this.model = model;
         this.rights = rights;
+        this.rules = rules;
         this.clock = clock;
     }
 
@@ -45,6 +50,18 @@ class FactFinding {
                         .map(Party::id)
                         .orElse(""),
                 organisations.parties(organisation).stream().map(Party::id).collect(Collectors.toSet()));
+    }
+
+    /** Whether any rule for movements applies to this act at a gate; it needs no query. */
+    boolean hasRules(String act) {
+        return rules.anyAppliesTo(Movement.Procedure.GATE, act);
+    }
+
+    /** What the rules for movements have against it. Call it outside transactions. */
+    Optional<Refusal> refusal(OrganisationId self, GateMovement movement) {
+        return organisations.findParty(self, self).stream()
+                .flatMap(brand -> rules.refusals(self, movement.by(brand)).stream())
+                .findFirst();
     }
 
     /** One part as it stands now; empty when the chain does not have it. */

@@ -166,7 +166,7 @@ public class GateScan {
         return new GateDecision(decision, reasons());
     }
 
-    /** The user's remark, or "". */
+    /** The user's remark, the text of the rule that refused the receipt, or "". */
     public String words() {
         return words;
     }

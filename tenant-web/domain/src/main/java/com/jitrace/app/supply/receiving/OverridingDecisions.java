@@ -18,6 +18,7 @@ import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -192,6 +193,23 @@ public class OverridingDecisions implements Decidable {
     @Override
     public Set<Role> deciders() {
         return Set.of(Role.BRAND_ADMIN);
+    }
+
+    /** A second person cannot overrule a rule for movements. */
+    @Override
+    public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
+        if (!finding.hasRules(GateMovement.RECEIVE)) {
+            return Optional.empty();
+        }
+        OwnParties self = finding.self(decider.organisation());
+        Optional<GateMovement> receipt = databases.of(self.organisation(), session -> {
+            GateScan scan = session.find(GateScan.class, request.content().text("scan"));
+            PartItem item = scan.item().orElseThrow();
+            List<KnownPart> part = finding.certified(session, self, item.ref(), item.index());
+            return GateMovement.at(session, scan.gateId(), GateMovement.RECEIVE, item.goods(), part);
+        });
+        return receipt.flatMap(one -> finding.refusal(self.organisation(), one))
+                .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));
     }
 
     @Override

@@ -14,8 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides about one scan under the gates' lock, and counts the sample; the caller stores the result. */
-record ScanRules(GateSample sample, Expectation expected, ScanRequest scan) {
+/**
+ * Decides about one scan under the gates' lock, and counts the sample; the caller stores the result.
+ *
+ * @param refused whether a rule for movements refuses the receipt
+ */
+record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, boolean refused) {
     /**
      * The result.
      *
@@ -65,8 +69,8 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan) {
                     .with(measured.isEmpty() ? PartStanding.Sample.PASSED : PartStanding.Sample.NONE);
         }
         KnownPart part = before.with(standing);
-        GateDecision decision = part.decision(expected)
-                .and(measured.stream().map(Finding::reason).toList())
+        GateDecision decision = unlessRefused(
+                        part.decision(expected).and(measured.stream().map(Finding::reason).toList()))
                 .after(scan.offline());
         if (decision.isAccepted()) {
             sample.count(List.of(part));
@@ -83,6 +87,11 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan) {
                 changes ? List.of(part.becomes(decision.state(), decision.reasons())) : List.of(),
                 part.facts().where() == ScanFacts.Whereabouts.HERE ? measured : standing.findings(),
                 0);
+    }
+
+    /** The rules are about a receipt, so they count only when nothing else keeps the goods out. */
+    private GateDecision unlessRefused(GateDecision decision) {
+        return refused && decision.isAccepted() ? decision.and(List.of(Reason.AGAINST_RULE)) : decision;
     }
 
     /** It is counted at once, or the sample would fall on every part that the device let in after it. */
@@ -105,7 +114,7 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan) {
             return Ruling.only(contents.after(scan.offline()));
         }
         long missing = sample.missing(unit.good(expected));
-        GateDecision decision = contents.and(missing > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of())
+        GateDecision decision = unlessRefused(contents.and(missing > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of()))
                 .after(scan.offline());
         if (decision.isAccepted()) {
             sample.count(unit.parts());

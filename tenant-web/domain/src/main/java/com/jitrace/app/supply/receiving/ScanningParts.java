@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -11,6 +12,7 @@ import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.Expectation;
@@ -18,7 +20,10 @@ import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -95,10 +100,11 @@ public class ScanningParts {
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
             Seen seen = unitOfWork.inDatabaseOf(who.organisation(), session -> look(session, gate, asked));
+            Optional<Refusal> refusal = seen.receipt().flatMap(receipt -> finding.refusal(who.organisation(), receipt));
             answers.add(unitOfWork.inDatabaseOf(
                     who.organisation(),
                     session -> DecisionLog.hold(session, gate)
-                            .map(held -> one(session, held, asked, seen))
+                            .map(held -> one(session, held, asked, seen, refusal))
                             .orElseGet(NoGate::new)));
         }
         return answers;
@@ -114,6 +120,7 @@ public class ScanningParts {
      * @param part the part of this organisation that was scanned, or none
      * @param unit if a unit's label was scanned that this organisation knows
      * @param product the names of the part numbers, or ""
+     * @param receipt of the part or unit, if any rule for movements applies to it
      */
     private record Seen(
             long height,
@@ -121,7 +128,8 @@ public class ScanningParts {
             List<KnownPart> part,
             Expectation expected,
             Optional<KnownUnit> unit,
-            String product) {}
+            String product,
+            Optional<GateMovement> receipt) {}
 
     private String clientId(ScanRequest scan) {
         return scan.clientId().orElseGet(() -> unitOfWork.newId());
@@ -136,11 +144,12 @@ public class ScanningParts {
         // some codes look like an SSCC, so a known item comes first
         Optional<KnownUnit> unit =
                 item.isEmpty() ? units.find(session, asked.self(), asked.scan().seen()) : Optional.empty();
+        List<KnownPart> part = item.map(found -> finding.certified(session, asked.self(), found.ref(), found.index()))
+                .orElse(List.of());
         return new Seen(
                 height,
                 nothingKnown(reading, asked.scan().seen()),
-                item.map(found -> finding.certified(session, asked.self(), found.ref(), found.index()))
-                        .orElse(List.of()),
+                part,
                 new GateParts(session).expectation(gate),
                 unit,
                 names(
@@ -149,7 +158,19 @@ public class ScanningParts {
                                 item.stream(),
                                 unit.stream()
                                         .flatMap(found -> found.parts().stream())
-                                        .map(KnownPart::item))));
+                                        .map(KnownPart::item))),
+                finding.hasRules(GateMovement.RECEIVE) ? receipt(session, gate, part, unit) : Optional.empty());
+    }
+
+    private static Optional<GateMovement> receipt(
+            Session session, String gate, List<KnownPart> part, Optional<KnownUnit> unit) {
+        if (unit.isPresent()) {
+            return GateMovement.at(
+                    session, gate, GateMovement.RECEIVE, Goods.unit(unit.get().id()), unit.get().parts());
+        }
+        return part.isEmpty()
+                ? Optional.empty()
+                : GateMovement.at(session, gate, GateMovement.RECEIVE, KnownPart.goods(part), part);
     }
 
     private static String names(Session session, Stream<PartItem> parts) {
@@ -162,7 +183,7 @@ public class ScanningParts {
                                 .texts(session));
     }
 
-    private Answer one(Session session, ReceivingGate gate, Asked asked, Seen seen) {
+    private Answer one(Session session, ReceivingGate gate, Asked asked, Seen seen, Optional<Refusal> refusal) {
         Optional<GateScan> earlier = session.createQuery(
                         "from GateScan s where s.gateId = :gate and s.clientId = :id", GateScan.class)
                 .setParameter("gate", gate.id())
@@ -171,7 +192,7 @@ public class ScanningParts {
         if (earlier.isPresent()) {
             return new Decided(earlier.get(), List.of(), 0, true, seen.product());
         }
-        return judge(session, gate, asked, seen);
+        return judge(session, gate, asked, seen, refusal);
     }
 
     private static PartItem item(IssuedItem found) {
@@ -187,23 +208,23 @@ public class ScanningParts {
                 : new ScanFacts.Unknown();
     }
 
-    private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen) {
+    private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Optional<Refusal> refusal) {
         GateMemory memory = new GateMemory(session);
-        ScanRules rules = new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan());
+        ScanRules rules = new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan(), refusal.isPresent());
         if (seen.unit().isPresent()) {
             KnownUnit unit = seen.unit().get().completed(memory, seen.height());
-            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit))
+            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), refusal)
                     .naming(seen.product());
         }
         if (seen.part().isEmpty()) {
             GateDecision unknown = GateDecision.of(seen.otherwise(), seen.expected())
                     .after(asked.scan().offline());
-            return store(session, gate, asked, Optional.empty(), ScanRules.Ruling.only(unknown));
+            return store(session, gate, asked, Optional.empty(), ScanRules.Ruling.only(unknown), refusal);
         }
         KnownPart part = memory.complete(seen.part(), seen.height()).getFirst();
         Optional<Specification> question = rules.question(part);
         if (question.isEmpty()) {
-            return store(session, gate, asked, Optional.of(part.item()), rules.of(part))
+            return store(session, gate, asked, Optional.of(part.item()), rules.of(part), refusal)
                     .naming(seen.product());
         }
         if (part.unit().isEmpty()) {
@@ -213,14 +234,23 @@ public class ScanningParts {
     }
 
     private Decided store(
-            Session session, ReceivingGate gate, Asked asked, Optional<GateArrival> arrival, ScanRules.Ruling ruling) {
+            Session session, ReceivingGate gate, Asked asked, Optional<GateArrival> arrival, ScanRules.Ruling ruling, Optional<Refusal> refusal) {
+        String words = refusal.filter(one -> ruling.decision().reasons().contains(Reason.AGAINST_RULE))
+                .map(ScanningParts::words)
+                .orElse("");
         GateScan scan = register.enter(
                 session,
                 gate,
                 asked.self().brandParty(),
                 asked.who(),
-                new DecisionLog.Entry(kept(asked), arrival, ruling.decision(), ruling.parts(), "", ""));
+                new DecisionLog.Entry(kept(asked), arrival, ruling.decision(), ruling.parts(), words, ""));
         return new Decided(scan, ruling.findings(), ruling.toMeasure(), false, "");
+    }
+
+    /** The text becomes part of the decision's document, which has one language. */
+    private static String words(Refusal refusal) {
+        String sentence = refusal.sentence(Texts.in(Language.ENGLISH));
+        return sentence.substring(0, Math.min(sentence.length(), DecisionRecord.WORDS_CHARACTERS_MAX));
     }
 
     private DecisionRecord.Scan kept(Asked asked) {

@@ -28,6 +28,11 @@ class AuthorisationRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return procedure == Movement.Procedure.PLAIN;
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return reads.confirmed(
                 self,

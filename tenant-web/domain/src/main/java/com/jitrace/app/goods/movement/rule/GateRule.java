@@ -29,9 +29,13 @@ class GateRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return procedure == Movement.Procedure.PLAIN && act.equals("receive");
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        boolean gated = movement.act().equals("receive")
-                && databases.of(self, session -> recording.isForGate(session, movement.act(), movement.shares()));
+        boolean gated = databases.of(self, session -> recording.isForGate(session, movement.act(), movement.shares()));
         return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
     }
 }

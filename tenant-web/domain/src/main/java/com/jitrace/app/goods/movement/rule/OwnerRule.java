@@ -21,9 +21,12 @@ class OwnerRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("return");
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return movement.act().equals("return")
-                ? BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares())))
-                : List.of();
+        return BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares())));
     }
 }

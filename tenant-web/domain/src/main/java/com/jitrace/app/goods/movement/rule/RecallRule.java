@@ -24,8 +24,13 @@ class RecallRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("sell");
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        if (!movement.act().equals("sell") || recalled(self, movement).isEmpty()) {
+        if (recalled(self, movement).isEmpty()) {
             return List.of();
         }
         // the recall may have been lifted, and the brand's read model may not know it yet

@@ -38,9 +38,13 @@ class UnfinishedRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return procedure == Movement.Procedure.PLAIN && Set.of("ship", "sell").contains(act);
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        if (!Set.of("ship", "sell").contains(movement.act())
-                || movement.shares().stream().noneMatch(BrandShare::own)) {
+        if (movement.shares().stream().noneMatch(BrandShare::own)) {
             return List.of();
         }
         return BlockedGoods.refusals(reads.confirmed(self, session -> among(session, movement)));

@@ -125,7 +125,7 @@ public class DeliveryReportsPage implements Serializable {
                     "incoming", "delivery.done." + settled.done(), settled.items(), names.party(line.partner()));
         }
         lines = null;
-        return shell.refuse(shell.say(((SettlingDeliveries.NotSettled) outcome).code()));
+        return shell.refuse(((SettlingDeliveries.NotSettled) outcome).refusal().sentence(shell.text()));
     }
 
     /** The typed confirmations, by report. */

@@ -75,7 +75,7 @@ public class ApprovalsPage {
         if (decision instanceof TwoPersons.Decided) {
             return shell.go("approvals", approve ? "approvals.is-approved" : "approvals.is-declined");
         } else if (decision instanceof TwoPersons.Hindered hindered) {
-            return shell.refuse(shell.say(hindered.code(), hindered.argument()));
+            return shell.refuse(shell.say(hindered.code(), hindered.arguments().toArray()));
         } else if (decision instanceof TwoPersons.AlreadyDecided already) {
             return shell.refuse(shell.say("approvals.already", already.request().decidedByName()));
         }

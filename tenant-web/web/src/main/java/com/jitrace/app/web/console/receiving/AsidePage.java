@@ -80,7 +80,7 @@ public class AsidePage {
     private @Nullable String tell(ClearingGates.Outcome outcome, String key) {
         return switch (outcome) {
             case ClearingGates.Cleared done -> shell.go("aside", key, done.out(), done.in());
-            case ClearingGates.NotCleared not -> shell.refuse(shell.say(not.code()));
+            case ClearingGates.NotCleared not -> shell.refuse(not.refusal().sentence(shell.text()));
         };
     }
 

@@ -176,7 +176,10 @@ public class ReceivePage {
 
     /** The reasons as sentences; for a unit also its number of parts, and those that must not come in. The script has the same logic. */
     private List<String> sentences(GateScan scan) {
-        return scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
+        List<String> all = scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
+        return scan.reasons().contains(Reason.AGAINST_RULE)
+                ? Stream.concat(all.stream(), Stream.of(scan.words())).toList()
+                : all;
     }
 
     private List<String> sentences(GateScan scan, PartUnit unit) {

@@ -1,0 +1,46 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Finds the pieces that are on their way to an organisation. */
+@ApplicationScoped
+class IncomingPieces {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final ReadModel model;
+
+    @Inject
+    IncomingPieces(Databases databases, Organisations organisations, ReadModel model) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.model = model;
+    }
+
+    List<Arrival.Coming> of(OrganisationId self) {
+        List<String> own = organisations.parties(self).stream().map(Party::id).toList();
+        return databases.of(
+                self,
+                session -> model.held(session, own, ReadModel.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
+                        .map(row -> coming(session, row))
+                        .toList());
+    }
+
+    private static Arrival.Coming coming(Session session, ItemRun row) {
+        List<PackedUnit> around = new Units(session).around(row.run().state().unit());
+        return new Arrival.Coming(
+                new Pieces.Stretch(row.ref(), row.run().span()),
+                around.isEmpty() ? "" : around.get(around.size() - 1).id());
+    }
+}

@@ -1,0 +1,100 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Receive;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The entries of a counted delivery: the receipt, and observations of surplus and damaged pieces. */
+@ApplicationScoped
+class ReceiptEntries {
+    private static final String RECEIVE = "receive";
+    private static final String OBSERVE = "observe";
+    private static final String SURPLUS = "surplus";
+    private static final String DAMAGED = "damaged";
+
+    /** The goods for the entries, by brand. */
+    record Counted(List<BrandShare> arriving, List<BrandShare> surplus, List<BrandShare> damaged) {}
+
+    private final SelectionResolver resolver;
+    private final PieceShares shares;
+    private final MovementRules rules;
+    private final Recording recording;
+
+    @Inject
+    ReceiptEntries(SelectionResolver resolver, PieceShares shares, MovementRules rules, Recording recording) {
+        this.resolver = resolver;
+        this.shares = shares;
+        this.rules = rules;
+        this.recording = recording;
+    }
+
+    Counted goods(OrganisationId self, Arrival arrival, Pieces surplus, Pieces damaged) {
+        return new Counted(arriving(self, arrival), shares.of(self, surplus), shares.of(self, damaged));
+    }
+
+    private List<BrandShare> arriving(OrganisationId self, Arrival arrival) {
+        List<BrandShare> arriving = new ArrayList<>(shares.of(self, arrival.loose()));
+        arrival.units()
+                .forEach(unit -> arriving.addAll(
+                        resolver.resolve(self, new Selection.OfUnit(unit)).shares()));
+        return arriving;
+    }
+
+    /** The rules are asked about the receipt only: an observation moves nothing. */
+    List<Refusal> refusals(OrganisationId self, Counted goods, Optional<PlaceInput> where) {
+        return goods.arriving().isEmpty()
+                ? List.of()
+                : rules.firstRefusals(
+                        self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, RECEIVE, where, goods.arriving()));
+    }
+
+    Recorded receive(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        return recording.write(
+                session,
+                who,
+                recording.now(RECEIVE, where),
+                goods.arriving(),
+                (share, details) -> List.of(new Receive(share.goods(), details)));
+    }
+
+    /** Returns the rows of the outbox. */
+    List<Long> observeSurplus(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        return observe(session, who, where, goods.surplus(), SURPLUS);
+    }
+
+    /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
+    List<Long> observeDamage(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        List<BrandShare> marked = goods.damaged().stream()
+                .filter(share -> shares.mayRecord(session, share, OBSERVE, where))
+                .toList();
+        return observe(session, who, where, marked, DAMAGED);
+    }
+
+    private List<Long> observe(
+            Session session, SignedIn who, Optional<PlaceInput> where, List<BrandShare> goods, String kind) {
+        Recorded observed = recording.write(
+                session,
+                who,
+                recording.now(OBSERVE, where),
+                goods,
+                (share, details) -> List.of(new Observe(share.goods(), kind, details)));
+        return observed instanceof Recorded.Waiting waiting ? waiting.outboxIds() : List.of();
+    }
+}

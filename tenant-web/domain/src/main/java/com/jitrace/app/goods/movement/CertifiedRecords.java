@@ -1,0 +1,65 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds an organisation's own certified records, and the goods that they name. */
+@ApplicationScoped
+class CertifiedRecords {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Outbox outbox;
+    private final CodeLookup codeLookup;
+
+    @Inject
+    CertifiedRecords(Databases databases, Organisations organisations, Outbox outbox, CodeLookup codeLookup) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.outbox = outbox;
+        this.codeLookup = codeLookup;
+    }
+
+    Optional<Outbox.Certified> find(OrganisationId self, long submission) {
+        return databases.of(self, session -> outbox.certified(session, submission));
+    }
+
+    /** One share for each of these goods of the record; none when its party is not known. */
+    List<BrandShare> shares(OrganisationId self, Outbox.Certified certified, List<Goods> named) {
+        return organisations.partyById(certified.partyId()).stream()
+                .flatMap(party -> named.stream().map(goods -> share(self, party, goods)))
+                .toList();
+    }
+
+    private BrandShare share(OrganisationId self, Party party, Goods goods) {
+        Set<String> refs = goods instanceof Goods.Loose loose
+                ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
+                : databases.of(
+                        self,
+                        session -> new Units(session)
+                                .contents(((Goods.OfUnit) goods).unit()).stream()
+                                        .map(row -> row.ref())
+                                        .collect(Collectors.toSet()));
+        Set<String> products = refs.stream()
+                .map(codeLookup::locateFirst)
+                .flatMap(Optional::stream)
+                .map(IssuedItem::productId)
+                .collect(Collectors.toSet());
+        int count = goods instanceof Goods.Loose ? (int) goods.touches() : 0;
+        return new BrandShare(party, party.tenant().equals(self), goods, products, count);
+    }
+}

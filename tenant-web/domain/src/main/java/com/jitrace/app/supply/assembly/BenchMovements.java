@@ -1,0 +1,130 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Asks the rules for movements about the work at a bench, and records it if they allow it. */
+@ApplicationScoped
+class BenchMovements {
+    /** Counted pieces have no codes, and the check of the authorisation does not read these goods. */
+    private static final Goods NO_CODES = Goods.unit("0".repeat(32));
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final SelectionResolver resolver;
+    private final MovementRules rules;
+    private final AssemblyRecorder recorder;
+
+    @Inject
+    BenchMovements(UnitOfWork unitOfWork, Organisations organisations, SelectionResolver resolver, MovementRules rules, AssemblyRecorder recorder) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.resolver = resolver;
+        this.rules = rules;
+        this.recorder = recorder;
+    }
+
+    /** Builds parts into the item, or takes them out; the holder of the item then holds them. */
+    Recorded build(String act, AssemblyRecorder.Work work, Optional<PlaceInput> where) {
+        SignedIn who = unitOfWork.user();
+        AssemblySnapshot.Piece item = work.item();
+        if (!work.parts().stream().allMatch(part -> part.brand().equals(item.brand()))) {
+            return refused("capture.one-brand");
+        }
+        Party party = organisations.findParty(who.organisation(), item.brand()).orElseThrow();
+        boolean own = item.brand().equals(who.organisation());
+        BrandShare share = new BrandShare(
+                party, own, Goods.items(item.ref(), Ranges.of(item.index(), item.index())), Set.of(item.productId()), 1);
+        List<BrandShare> shares = new ArrayList<>(List.of(share));
+        if (!work.parts().isEmpty()) {
+            Set<String> products =
+                    work.parts().stream().map(AssemblySnapshot.Piece::productId).collect(Collectors.toSet());
+            shares.add(new BrandShare(party, own, new Goods.Loose(work.items()), products, work.parts().size()));
+        }
+        return record(act, where, shares, session -> recorder.build(session, who, act, where, share, work));
+    }
+
+    /** @param alongside runs in the transaction that records it */
+    Recorded scrap(Selection.Codes items, Optional<PlaceInput> where, Consumer<Session> alongside) {
+        SignedIn who = unitOfWork.user();
+        ResolvedSelection resolved = resolver.resolve(who.organisation(), items);
+        if (!resolved.refusals().isEmpty()) {
+            return new Recorded.NotRecorded(resolved.refusals());
+        }
+        return record(AssemblyRecorder.DESTROY, where, resolved.shares(), session -> {
+            Recorded recorded = recorder.scrap(session, who, where, resolved.shares());
+            if (recorded instanceof Recorded.Waiting) {
+                alongside.accept(session);
+            }
+            return recorded;
+        });
+    }
+
+    /** @param lot its id on the chain */
+    Recorded count(Party party, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+        SignedIn who = unitOfWork.user();
+        Set<String> product = unitOfWork.inOwnDatabase(session -> new Genealogy(session)
+                .lot(lot)
+                .map(found -> Set.of(found.productId()))
+                .orElse(Set.of()));
+        return record(
+                AssemblyRecorder.STOCK,
+                where,
+                List.of(pieces(party, product, flow)),
+                session -> recorder.count(session, who, where, pieces(party, Set.of(), flow), lot, flow));
+    }
+
+    Recorded countLabelled(
+            Party party, String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+        SignedIn who = unitOfWork.user();
+        BrandShare pieces = pieces(party, Set.of(product), flow);
+        return record(
+                AssemblyRecorder.STOCK,
+                where,
+                List.of(pieces),
+                session -> recorder.countLabelled(session, who, where, pieces, label, flow));
+    }
+
+    private static BrandShare pieces(Party party, Set<String> products, AssemblyRecorder.Flow flow) {
+        int count = (int) Math.min(flow.quantity(), Integer.MAX_VALUE);
+        return new BrandShare(party, party.tenant().equals(party.organisation()), NO_CODES, products, count);
+    }
+
+    private Recorded record(
+            String act, Optional<PlaceInput> where, List<BrandShare> shares, Function<Session, Recorded> write) {
+        OrganisationId self = unitOfWork.user().organisation();
+        List<Refusal> refusals = rules.firstRefusals(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
+        return refusals.isEmpty() ? unitOfWork.inDatabaseOf(self, write) : new Recorded.NotRecorded(refusals);
+    }
+
+    private static Recorded refused(String code) {
+        return new Recorded.NotRecorded(List.of(new Refusal("", code)));
+    }
+}

@@ -1,0 +1,130 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** Reads what this organisation knows of the item, the parts and the lots on a bench. */
+@ApplicationScoped
+class BenchReader {
+    private static final int INSIDE_ROWS_MAX = 10_000;
+
+    private final UnitOfWork unitOfWork;
+    private final VisibleCodes visibleCodes;
+    private final CodeLookup codeLookup;
+    private final ReadModel model;
+    private final CountedLots lots;
+
+    @Inject
+    BenchReader(UnitOfWork unitOfWork, VisibleCodes visibleCodes, CodeLookup codeLookup, ReadModel model, CountedLots lots) {
+        this.unitOfWork = unitOfWork;
+        this.visibleCodes = visibleCodes;
+        this.codeLookup = codeLookup;
+        this.model = model;
+        this.lots = lots;
+    }
+
+    /** What this organisation knows of these codes and lots; writes nothing. */
+    AssemblySnapshot look(String item, List<String> parts, List<AssemblyRecorder.Amount> counted) {
+        OrganisationId self = unitOfWork.user().organisation();
+        List<Refusal> refusals = new ArrayList<>();
+        List<Code> codes = new ArrayList<>();
+        for (String text : parts) {
+            LabelText.code(text)
+                    .ifPresentOrElse(codes::add, () -> refusals.add(new Refusal(text.trim(), "capture.mistyped")));
+        }
+        Optional<Code> named = LabelText.code(item);
+        if (named.isEmpty()) {
+            refusals.add(new Refusal(item.trim(), "capture.mistyped"));
+        }
+        List<Code> all = new ArrayList<>(codes);
+        named.ifPresent(all::add);
+        Map<Code, IssuedItem> located = visibleCodes.locate(self, all);
+        Set<Code> once = new HashSet<>();
+        all.stream()
+                .filter(code -> once.add(code) && !located.containsKey(code))
+                .forEach(code -> refusals.add(new Refusal(code.value(), "capture.unknown-code")));
+        Set<String> own = Set.copyOf(lots.ownParties(self));
+        AssemblySnapshot bench = unitOfWork.inDatabaseOf(
+                self,
+                session -> new AssemblySnapshot(
+                        named.map(located::get).map(found -> piece(session, own, found)),
+                        codes.stream()
+                                .distinct()
+                                .filter(located::containsKey)
+                                .map(code -> piece(session, own, known(located, code)))
+                                .toList(),
+                        counted.stream()
+                                .map(some -> lots.counted(session, own, some))
+                                .toList(),
+                        Map.of(),
+                        refusals));
+        return bench.item().map(piece -> bench.withInside(inside(self, piece))).orElse(bench);
+    }
+
+    /** Pieces inside an item: serialised ones by their batch, counted ones by their product. */
+    private record Inside(Map<String, Long> byRef, Map<String, Long> byProduct) {}
+
+    /** Pieces that are in an item already, by product, as far as this organisation may see them. */
+    private Map<String, Long> inside(OrganisationId self, AssemblySnapshot.Piece item) {
+        Inside known = unitOfWork.inDatabaseOf(self, session -> {
+            Map<String, Long> byRef = new TreeMap<>();
+            Map<String, Long> byProduct = new TreeMap<>();
+            Genealogy genealogy = new Genealogy(session);
+            genealogy.partsOf(item.ref(), item.index(), INSIDE_ROWS_MAX).stream()
+                    .filter(PartUse::inside)
+                    .forEach(use -> byRef.merge(use.ref(), (long) use.count(), Long::sum));
+            genealogy
+                    .countedIn(item.name())
+                    .forEach((lot, pieces) ->
+                            genealogy.lot(lot).ifPresent(one -> byProduct.merge(one.productId(), pieces, Long::sum)));
+            return new Inside(byRef, byProduct);
+        });
+        Map<String, Long> inside = new TreeMap<>(known.byProduct());
+        // the product of a batch is in the database of its brand, which needs a transaction of its own
+        known.byRef()
+                .forEach((ref, pieces) -> codeLookup
+                        .locateFirst(ref)
+                        .ifPresent(first -> inside.merge(first.productId(), pieces, Long::sum)));
+        return inside;
+    }
+
+    private static IssuedItem known(Map<Code, IssuedItem> located, Code code) {
+        return Objects.requireNonNull(located.get(code));
+    }
+
+    private AssemblySnapshot.Piece piece(Session session, Set<String> own, IssuedItem item) {
+        ItemState state = model.state(session, item.ref(), item.index());
+        boolean held = own.contains(state.custodian()) && state.addressee().isEmpty();
+        boolean recalled = !model.recalls(session, item.productId(), item.ref(), item.index(), state)
+                .isEmpty();
+        return new AssemblySnapshot.Piece(
+                item.code().value(), item.ref(), item.index(), item.productId(), item.brand(), state, held, recalled);
+    }
+
+    List<CountedLots.Balance> balances() {
+        return lots.balances();
+    }
+}
