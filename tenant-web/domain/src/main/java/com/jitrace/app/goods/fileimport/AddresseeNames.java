@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.MovementList;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.Partners;
@@ -37,7 +38,7 @@ class AddresseeNames {
                 .map(List::getFirst);
     }
 
-    private Optional<OrganisationId> brand(OrganisationId self, ImportCheck.Named goods) {
+    private Optional<OrganisationId> brand(OrganisationId self, MovementList.Named goods) {
         return goods.item()
                 .map(IssuedItem::brand)
                 .or(() -> resolver.resolve(self, new Selection.OfUnit(goods.unit())).shares().stream()

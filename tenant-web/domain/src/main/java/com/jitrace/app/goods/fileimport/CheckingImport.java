@@ -2,57 +2,85 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Checks an uploaded file for the signed-in user: its cells first, then its goods by the rules for movements. */
 @ApplicationScoped
 class CheckingImport {
+    /** @param faults those of cells and those that the rules found, by row */
+    record Result(MovementList.Checked rows, List<RowFault> faults) {}
+
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
     private final AddresseeNames partners;
-    private final CheckingRows rows;
+    private final RecordingMovements movements;
 
     @Inject
-    CheckingImport(UnitOfWork unitOfWork, VisibleCodes visibleCodes, AddresseeNames partners, CheckingRows rows) {
+    CheckingImport(UnitOfWork unitOfWork, VisibleCodes visibleCodes, AddresseeNames partners, RecordingMovements movements) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
-        this.rows = rows;
+        this.movements = movements;
     }
 
     ImportingMovements.DryRun dryRun(MovementImport row) {
-        ImportCheck.Result result = check(row);
+        Result result = check(row);
+        List<MovementList.Row> good = result.rows().accepted();
         ImportFile file = row.file();
         return new ImportingMovements.DryRun(
                 row.id(),
                 row.act(),
                 row.fileHash(),
                 file,
-                result.good().size(),
+                good.size(),
                 result.faults(),
                 ImportPreview.of(
-                        row.act(), file, result.good(), rows.opened(unitOfWork.user(), row.act(), result.good())));
+                        row.act(), file, good, movements.openedUnits(result.rows())));
     }
 
-    ImportCheck.Result check(MovementImport row) {
+    Result check(MovementImport row) {
         ImportFile file = row.file();
-        return rows.check(
-                unitOfWork.user(),
-                row.act(),
-                file,
-                new ImportCheck(
-                                file,
-                                row.act(),
-                                unitOfWork.now(),
-                                issued(),
-                                partners.of(unitOfWork.user().organisation()))
-                        .check());
+        ImportCheck.Result read = new ImportCheck(
+                        file, row.act(), unitOfWork.now(), issued(), partners.of(unitOfWork.user().organisation()))
+                .check();
+        MovementList.Checked checked = movements.check(new MovementList(row.act(), read.good()));
+        List<RowFault> faults = new ArrayList<>(read.faults());
+        checked.refusals().forEach((number, why) -> faults.add(fault(file, number, cause(file, why), why.refusal())));
+        faults.sort(Comparator.comparingInt(RowFault::row));
+        return new Result(checked, faults);
+    }
+
+    /** The cell that has to change. */
+    private static ImportFile.Field cause(ImportFile file, MovementList.RowRefusal why) {
+        if (why.ofTarget()) {
+            return ImportFile.Field.INTO;
+        }
+        if (why.refusal().region().isEmpty()) {
+            return ImportFile.Field.CODE;
+        }
+        return file.columns().containsKey(ImportFile.Field.REGION) ? ImportFile.Field.REGION : ImportFile.Field.CITY;
+    }
+
+    private static RowFault fault(ImportFile file, int row, ImportFile.Field field, Refusal refusal) {
+        return new RowFault(
+                row,
+                file.column(field),
+                file.value(file.rows().get(row - 1), field),
+                RowFault.Kind.REFUSED,
+                "",
+                Optional.of(refusal));
     }
 
     private ImportCheck.CodeTable issued() {

@@ -1,47 +1,26 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.outcome.Recorded;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import jakarta.persistence.LockModeType;
+import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Writes the good rows of an imported file into the outbox and marks the file as committed, in one transaction. */
+/** Records the good rows of an imported file and marks the file as committed, in one transaction. */
 @ApplicationScoped
 public class CommittingImport {
-    private final Databases databases;
-    private final Organisations organisations;
-    private final SelectionResolver resolver;
-    private final PackingRows packing;
-    private final MovementRows movements;
+    private final RecordingMovements movements;
+    private final Clock clock;
 
     @Inject
-    CommittingImport(
-            Databases databases,
-            Organisations organisations,
-            SelectionResolver resolver,
-            PackingRows packing,
-            MovementRows movements) {
-        this.databases = databases;
-        this.organisations = organisations;
-        this.resolver = resolver;
-        this.packing = packing;
+    CommittingImport(RecordingMovements movements, Clock clock) {
         this.movements = movements;
+        this.clock = clock;
     }
 
     /** The receipt of an earlier commit of the same file for the same act. */
@@ -60,78 +39,22 @@ public class CommittingImport {
                 row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again, lines);
     }
 
-    ImportingMovements.Outcome commit(
-            SignedIn who, MovementImport file, ImportCheck.Result checked, Consumer<Session> first) {
-        List<ImportCheck.Good> rows = checked.good();
-        List<String> named = rows.stream()
-                .map(row -> row.named().unit())
-                .filter(unit -> !unit.isEmpty())
-                .toList();
-        // the check has reported faulty units already
-        Map<String, BrandShare> units = resolver.units(who.organisation(), named, refusal -> {});
-        if (file.act().equals("sell")) {
-            units.replaceAll((name, share) -> resolver.opened(who.organisation(), share));
-        }
-        Map<OrganisationId, Party> parties = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
-        organisations.parties(who.organisation()).forEach(party -> parties.put(party.tenant(), party));
-        Work work = new Work(who, rows, units, parties);
-        if (file.act().equals("ship") && !movements.mayShip(work)) {
-            return new ImportingMovements.NotTaken("partners.not-for-shipping");
-        }
-        return databases.of(who.organisation(), session -> {
+    ImportingMovements.Outcome commit(MovementImport file, CheckingImport.Result checked, Consumer<Session> first) {
+        return movements.record(checked.rows(), (session, write) -> {
             first.accept(session);
-            MovementImport row =
-                    session.find(MovementImport.class, file.id(), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
+            MovementImport row = session.find(MovementImport.class, file.id(), LockModeType.PESSIMISTIC_WRITE);
             Optional<ImportingMovements.Receipt> earlier = earlier(session, row.commitKeyToBe(), true);
             if (earlier.isPresent()) {
                 return earlier.get();
             }
-            row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
-            return row.act().equals("pack") ? packing.write(session, row, work) : movements.write(session, row, work);
-        });
-    }
-
-    /**
-     * What is to be written.
-     *
-     * @param units the units among the rows, by their name in the file
-     * @param parties the party as which this organisation acts for each brand
-     */
-    record Work(
-            SignedIn who,
-            List<ImportCheck.Good> rows,
-            Map<String, BrandShare> units,
-            Map<OrganisationId, Party> parties) {
-        /** The items of some rows by brand, in portions of a size that one entry can name; rows that name units are skipped. */
-        List<BrandShare> items(List<ImportCheck.Good> some) {
-            Map<OrganisationId, List<IssuedItem>> byBrand = new LinkedHashMap<>();
-            some.stream()
-                    .flatMap(row -> row.named().item().stream())
-                    .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
-                            .add(item));
-            List<BrandShare> shares = new ArrayList<>();
-            byBrand.forEach((brand, items) -> {
-                for (int from = 0; from < items.size(); from += CheckingRows.ROWS_PER_ENTRY) {
-                    List<IssuedItem> portion =
-                            items.subList(from, Math.min(items.size(), from + CheckingRows.ROWS_PER_ENTRY));
-                    shares.add(new BrandShare(
-                            java.util.Objects.requireNonNull(parties.get(brand)),
-                            brand.equals(who.organisation()),
-                            new Goods.Loose(CheckingRows.items(portion)),
-                            portion.stream().map(IssuedItem::productId).collect(Collectors.toSet()),
-                            portion.size()));
+            return switch (write.get()) {
+                case Recorded.Waiting waiting -> {
+                    row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
+                    row.committed(row.commitKeyToBe(), waiting.outboxIds(), waiting.items(), clock.millis());
+                    yield receipt(row, false);
                 }
-            });
-            return shares;
-        }
-
-        /** Items and units of some rows. */
-        List<BrandShare> shares(List<ImportCheck.Good> some) {
-            List<BrandShare> shares = new ArrayList<>(items(some));
-            some.stream()
-                    .flatMap(row -> Optional.ofNullable(units.get(row.named().unit())).stream())
-                    .forEach(shares::add);
-            return shares;
-        }
+                case Recorded.NotRecorded not -> new ImportingMovements.NotTaken(not.refusals().getFirst().code());
+            };
+        });
     }
 }

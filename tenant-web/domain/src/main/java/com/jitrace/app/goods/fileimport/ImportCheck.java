@@ -6,6 +6,8 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ImportFile.Field;
 import com.jitrace.app.goods.movement.EventTime;
+import com.jitrace.app.goods.movement.MovementList.Named;
+import com.jitrace.app.goods.movement.MovementList.Row;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.unit.Sscc;
@@ -26,17 +28,7 @@ final class ImportCheck {
     /** Acts that can name a case or pallet instead of an item. */
     private static final Set<String> OF_UNITS = Set.of("ship", "receive", "sell", "pack");
 
-    /** The subject of a row: an item, or a unit by its SSCC or id. */
-    record Named(Optional<IssuedItem> item, String unit) {}
-
-    /**
-     * A row without fault.
-     *
-     * @param other the addressee of a shipment, the unit to pack into, or ""
-     */
-    record Good(int row, Named named, Optional<PlaceInput> where, long at, String other) {}
-
-    record Result(List<Good> good, List<RowFault> faults) {}
+    record Result(List<Row> good, List<RowFault> faults) {}
 
     /** The partners that can get goods. */
     interface PartnerTable {
@@ -80,7 +72,7 @@ final class ImportCheck {
                 .toList();
         Map<Code, IssuedItem> located =
                 codes.locate(typed.stream().flatMap(Optional::stream).toList());
-        List<Good> good = new ArrayList<>();
+        List<Row> good = new ArrayList<>();
         for (int i = 0; i < file.rows().size(); i++) {
             int before = faults.size();
             List<String> row = file.rows().get(i);
@@ -89,7 +81,7 @@ final class ImportCheck {
             Optional<Long> at = at(i + 1, row);
             String other = act.equals("pack") ? into(i + 1, row) : to(i + 1, row, named);
             if (faults.size() == before && named.isPresent() && at.isPresent()) {
-                good.add(new Good(i + 1, named.get(), where, at.get(), other));
+                good.add(new Row(i + 1, named.get(), where, at.get(), other));
             }
         }
         return new Result(good, faults);

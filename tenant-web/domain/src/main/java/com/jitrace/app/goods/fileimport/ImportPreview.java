@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.goods.movement.MovementList;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.text.Sentence;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public record ImportPreview(List<Sentence> notes, List<ReadRow> rows) {
     public record ReadRow(int line, String goods, Optional<PlaceInput> where, String time) {}
 
     /** @param opened the units out of which the rows take some items */
-    static ImportPreview of(String act, ImportFile file, List<ImportCheck.Good> good, List<String> opened) {
+    static ImportPreview of(String act, ImportFile file, List<MovementList.Row> good, List<String> opened) {
         Set<Integer> used = new HashSet<>(Set.of(file.timeOfDayColumn()));
         file.columns().forEach((field, column) -> {
             if ((field != ImportFile.Field.TO || act.equals("ship"))
@@ -68,11 +69,11 @@ public record ImportPreview(List<Sentence> notes, List<ReadRow> rows) {
                         .toList());
     }
 
-    private static String cell(ImportFile file, ImportCheck.Good row, ImportFile.Field field) {
+    private static String cell(ImportFile file, MovementList.Row row, ImportFile.Field field) {
         return file.value(file.rows().get(row.row() - 1), field);
     }
 
-    private static String time(ImportFile file, ImportCheck.Good row) {
+    private static String time(ImportFile file, MovementList.Row row) {
         return MINUTE.format(Instant.ofEpochMilli(row.at()).atZone(file.zone()));
     }
 }

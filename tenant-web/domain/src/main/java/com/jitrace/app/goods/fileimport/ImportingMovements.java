@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.goods.movement.MovementList;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -32,7 +33,7 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class ImportingMovements {
-    public static final List<String> ACTS = List.of("ship", "receive", "sell", "return", "release", "pack");
+    public static final List<String> ACTS = MovementList.ACTS;
 
     /** Result of every step. */
     public sealed interface Outcome {}
@@ -175,7 +176,7 @@ public class ImportingMovements {
     public Optional<String> badRows(String id, BiFunction<RowFault, ImportFile, String> say) {
         return find(id).map(row -> {
             ImportFile file = row.file();
-            ImportCheck.Result result = checking.check(row);
+            CheckingImport.Result result = checking.check(row);
             log.record(unitOfWork.user(), SecurityEvent.Kind.EXPORT, "bad-rows.csv " + row.fileHash());
             StringBuilder out = new StringBuilder(ImportFile.line(java.util.stream.Stream.concat(
                             file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
@@ -215,14 +216,14 @@ public class ImportingMovements {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        ImportCheck.Result result = checking.check(found.get());
+        CheckingImport.Result result = checking.check(found.get());
         if (!result.faults().isEmpty() && !leaveOut) {
             return new NotTaken("movements.faults");
         }
-        if (result.good().isEmpty()) {
+        if (result.rows().accepted().isEmpty()) {
             return new NotTaken("movements.nothing");
         }
-        return committing.commit(who, found.get(), result, first);
+        return committing.commit(found.get(), result, first);
     }
 
     private static String badRow(ImportFile file, int number, String problem, String suggestion) {

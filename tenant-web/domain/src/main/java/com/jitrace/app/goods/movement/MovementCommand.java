@@ -10,5 +10,6 @@ public sealed interface MovementCommand
                 ReturnGoods,
                 PackGoods,
                 ReleaseAndPackGoods,
+                FillCases,
                 UnpackGoods,
                 CorrectRecord {}

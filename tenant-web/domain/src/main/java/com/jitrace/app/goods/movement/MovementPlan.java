@@ -4,12 +4,16 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.hibernate.Session;
 
 /** A checked command. */
 sealed interface MovementPlan {
     /** @param write writes the decision in the given transaction of the organisation; it is repeated when that loses a race */
     record Ready(Function<Session, Recorded> write) implements MovementPlan {}
+
+    /** @param prepare uses something up outside the transaction, such as numbers for labels, so a dry run must not call it */
+    record Deferred(Supplier<Ready> prepare) implements MovementPlan {}
 
     record Refused(List<Refusal> refusals) implements MovementPlan {}
 

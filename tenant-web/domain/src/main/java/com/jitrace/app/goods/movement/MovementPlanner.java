@@ -18,21 +18,20 @@ class MovementPlanner {
     private final ItemPlanner items;
     private final ShipmentPlanner shipments;
     private final PackingPlanner packings;
+    private final CasePlanner cases;
     private final CorrectionPlanner corrections;
 
     @Inject
-    MovementPlanner(
-            ItemPlanner items, ShipmentPlanner shipments, PackingPlanner packings, CorrectionPlanner corrections) {
+    MovementPlanner(ItemPlanner items, ShipmentPlanner shipments, PackingPlanner packings, CasePlanner cases, CorrectionPlanner corrections) {
         this.items = items;
         this.shipments = shipments;
         this.packings = packings;
+        this.cases = cases;
         this.corrections = corrections;
     }
 
     MovementPlan plan(SignedIn who, MovementCommand command) {
-        if (roles(command).stream().noneMatch(who::has)) {
-            throw new NotAllowed("your role does not allow this");
-        }
+        require(who, roles(command));
         return switch (command) {
             case ReleaseGoods release -> items.release(who, release);
             case ReleaseRange release -> items.release(who, release);
@@ -42,9 +41,20 @@ class MovementPlanner {
             case ReturnGoods back -> items.takeBack(who, back);
             case PackGoods pack -> packings.pack(who, pack, false);
             case ReleaseAndPackGoods both -> packings.pack(who, both.packing(), true);
+            case FillCases fill -> cases.fill(who, fill);
             case UnpackGoods unpack -> packings.unpack(who, unpack);
             case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
         };
+    }
+
+    static void requireRoleForList(SignedIn who, String act) {
+        require(who, act.equals("release") ? BRANDS : TRADERS);
+    }
+
+    private static void require(SignedIn who, List<Role> roles) {
+        if (roles.stream().noneMatch(who::has)) {
+            throw new NotAllowed("your role does not allow this");
+        }
     }
 
     private static List<Role> roles(MovementCommand command) {
@@ -58,6 +68,7 @@ class MovementPlanner {
             case CorrectRecord correct -> TRADERS;
             case ShipGoods ship -> TRADERS_AND_SUPPLIERS;
             case ReceiveGoods receive -> TRADERS_AND_SUPPLIERS;
+            case FillCases fill -> TRADERS_AND_SUPPLIERS;
             case PackGoods pack -> TRADERS_AND_SUPPLIERS;
         };
     }

@@ -10,6 +10,10 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.hibernate.Session;
 
 /**
  * Checks and records commands. A selection may contain items of several brands: each brand's share is signed by the party as which this
@@ -20,29 +24,73 @@ import java.util.List;
 public class RecordingMovements {
     private final Databases databases;
     private final MovementPlanner planner;
+    private final ListChecker listChecker;
+    private final ListPlanner listPlanner;
     private final CurrentUser user;
 
     @Inject
-    RecordingMovements(Databases databases, MovementPlanner planner, CurrentUser user) {
+    RecordingMovements(Databases databases, MovementPlanner planner, ListChecker listChecker, ListPlanner listPlanner, CurrentUser user) {
         this.databases = databases;
         this.planner = planner;
+        this.listChecker = listChecker;
+        this.listPlanner = listPlanner;
         this.user = user;
     }
 
     /** The known reasons against the command; writes nothing. */
     public List<Refusal> check(MovementCommand command) {
-        return switch (planner.plan(user.required(), command)) {
-            case MovementPlan.Ready ready -> List.of();
-            case MovementPlan.Refused refused -> refused.refusals();
-        };
+        return planner.plan(user.required(), command) instanceof MovementPlan.Refused refused
+                ? refused.refusals()
+                : List.of();
     }
 
     /** Checks the command, and writes its decision in one transaction of the organisation's database. */
     public Recorded record(MovementCommand command) {
         SignedIn who = user.required();
-        return switch (planner.plan(who, command)) {
-            case MovementPlan.Ready ready -> databases.of(who.organisation(), ready.write());
-            case MovementPlan.Refused refused -> new Recorded.NotRecorded(refused.refusals());
+        MovementPlan plan = planner.plan(who, command);
+        return plan instanceof MovementPlan.Refused refused
+                ? new Recorded.NotRecorded(refused.refusals())
+                : databases.of(who.organisation(), writer(plan));
+    }
+
+    /** Finds the known reason against each row; writes nothing. */
+    public MovementList.Checked check(MovementList list) {
+        SignedIn who = user.required();
+        MovementPlanner.requireRoleForList(who, list.act());
+        return listChecker.check(who, list);
+    }
+
+    /** The labels of the units out of which the accepted rows ship or sell only some items. */
+    public List<String> openedUnits(MovementList.Checked list) {
+        return listChecker.opened(userOf(list), list.act(), list.accepted());
+    }
+
+    /**
+     * Records the accepted rows of a list that was checked just now, as one decision.
+     *
+     * @param transaction the caller's work in that transaction, such as a guard against repeats; it calls the supplier at most once to write the
+     *     rows, and is repeated when the transaction loses a race
+     */
+    public <T> T record(MovementList.Checked list, BiFunction<Session, Supplier<Recorded>, T> transaction) {
+        SignedIn who = userOf(list);
+        Function<Session, Recorded> write = writer(listPlanner.plan(who, list));
+        return databases.of(who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
+    }
+
+    private SignedIn userOf(MovementList.Checked list) {
+        SignedIn who = user.required();
+        MovementPlanner.requireRoleForList(who, list.act());
+        if (!who.organisation().equals(list.organisation())) {
+            throw new IllegalArgumentException("the list was checked for another organisation");
+        }
+        return who;
+    }
+
+    private static Function<Session, Recorded> writer(MovementPlan plan) {
+        return switch (plan) {
+            case MovementPlan.Ready ready -> ready.write();
+            case MovementPlan.Deferred deferred -> deferred.prepare().get().write();
+            case MovementPlan.Refused refused -> session -> new Recorded.NotRecorded(refused.refusals());
         };
     }
 }

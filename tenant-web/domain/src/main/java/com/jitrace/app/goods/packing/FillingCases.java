@@ -1,43 +1,32 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.MovementRules;
-import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.movement.FillCases;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.selection.ResolvedSelection;
-import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.account.SignedIn;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Optional;
 
-/**
- * Packs neighbouring items into new cases, and these onto a new pallet, as one decision. A decision for each case would make every check read all
- * the uncertified ones before it.
- */
+/** Packs the items of a line into new cases with the brand's next numbers. */
 @ApplicationScoped
 public class FillingCases {
-    private final SelectionResolver resolver;
-    private final MovementRules rules;
-    private final CaseEntries entries;
+    private final RecordingMovements movements;
+    private final NumberingUnits numbers;
 
     @Inject
-    FillingCases(SelectionResolver resolver, MovementRules rules, CaseEntries entries) {
-        this.resolver = resolver;
-        this.rules = rules;
-        this.entries = entries;
+    FillingCases(RecordingMovements movements, NumberingUnits numbers) {
+        this.movements = movements;
+        this.numbers = numbers;
     }
 
     /** Packs all cases or none. */
-    public PackingIntoCases.Outcome fill(SignedIn who, PackingIntoCases.Line line, Optional<PlaceInput> where) {
-        ResolvedSelection items = resolver.resolve(who.organisation(), line.items());
-        List<Refusal> refusals = items.refusals().isEmpty()
-                ? rules.refusals(who.organisation(), Movement.ofEachItem(CaseEntries.PACK, where, items.shares()))
-                : items.refusals();
-        if (!refusals.isEmpty()) {
-            return new PackingIntoCases.Stopped(refusals);
-        }
-        return entries.write(who, line, items.shares().getFirst(), where);
+    public PackingIntoCases.Outcome fill(PackingIntoCases.Line line, Optional<PlaceInput> where) {
+        return switch (movements.record(new FillCases(line.items(), line.each(), line.pallet(), numbers::nextOf, where))) {
+            case Recorded.Waiting waiting ->
+                new PackingIntoCases.Packed(
+                        waiting.items(), line.cases(), waiting.unit().map(Recorded.Unit::label).orElse(""));
+            case Recorded.NotRecorded not -> new PackingIntoCases.Stopped(not.refusals());
+        };
     }
 }

@@ -8,7 +8,6 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -53,13 +52,11 @@ public class PackingIntoCases {
 
     private final RecordingMovements movements;
     private final FillingCases filling;
-    private final CurrentUser user;
 
     @Inject
-    PackingIntoCases(RecordingMovements movements, FillingCases filling, CurrentUser user) {
+    PackingIntoCases(RecordingMovements movements, FillingCases filling) {
         this.movements = movements;
         this.filling = filling;
-        this.user = user;
     }
 
     public Outcome pack(Line line, Optional<PlaceInput> where) {
@@ -79,7 +76,7 @@ public class PackingIntoCases {
                                 .toList());
             }
         }
-        return filling.fill(user.required(), line, where);
+        return filling.fill(line, where);
     }
 
     /** Items that are released already are only packed; a lot cannot be recorded for them any more. */

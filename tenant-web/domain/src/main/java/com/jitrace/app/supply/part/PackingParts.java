@@ -46,7 +46,7 @@ public class PackingParts {
         if (each < 1 || (parts.last() - parts.first()) / each >= PackingIntoCases.CASES_MAX) {
             return refused("cases.size");
         }
-        return filling.fill(user.required(), new PackingIntoCases.Line(parts, "", each, false), where);
+        return filling.fill(new PackingIntoCases.Line(parts, "", each, false), where);
     }
 
     private static PackingIntoCases.Outcome refused(String code) {

@@ -25,6 +25,6 @@ class OnlyWayInTest {
         assertThat(makers)
                 .as("those in goods write through Recording, which asks about the gate")
                 .containsExactlyInAnyOrder(
-                        "DecisionLog", "ItemPlanner", "ReceiptEntries", "SettlementMoves", "MovementRows");
+                        "DecisionLog", "ItemPlanner", "ReceiptEntries", "SettlementMoves", "ListPlanner");
     }
 }

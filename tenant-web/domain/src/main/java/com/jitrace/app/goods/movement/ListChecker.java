@@ -1,9 +1,6 @@
-package com.jitrace.app.goods.fileimport;
+package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.CustodyRule;
-import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.GatedParts;
@@ -31,11 +28,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.dhatim.fastexcel.reader.Row;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether the well-formed rows of a file can be recorded, by the same rules as single records but in few queries for many rows. */
+/** Checks whether the rows of a list can be recorded, by the same rules as single records but in few queries for many rows. */
 @ApplicationScoped
-class CheckingRows {
+class ListChecker {
     /** Most rows whose items are joined in one entry; their items may all be apart. */
     static final int ROWS_PER_ENTRY = 4_000;
 
@@ -45,22 +43,22 @@ class CheckingRows {
     private final CustodyRule custody;
 
     @Inject
-    CheckingRows(Organisations organisations, SelectionResolver resolver, MovementRules rules, CustodyRule custody) {
+    ListChecker(Organisations organisations, SelectionResolver resolver, MovementRules rules, CustodyRule custody) {
         this.organisations = organisations;
         this.resolver = resolver;
         this.rules = rules;
         this.custody = custody;
     }
 
-    /** The result without the rows that would be refused, and with the reasons as faults. */
-    ImportCheck.Result check(SignedIn who, String act, ImportFile file, ImportCheck.Result read) {
+    MovementList.Checked check(SignedIn who, MovementList list) {
+        String act = list.act();
         Map<Integer, Refusal> refusals = new TreeMap<>();
-        Map<String, ImportCheck.Good> units = new HashMap<>();
-        List<ImportCheck.Good> items = new ArrayList<>();
+        Map<String, MovementList.Row> units = new HashMap<>();
+        List<MovementList.Row> items = new ArrayList<>();
         Set<String> made = act.equals("pack")
-                ? read.good().stream().map(ImportCheck.Good::other).collect(Collectors.toSet())
+                ? list.rows().stream().map(MovementList.Row::other).collect(Collectors.toSet())
                 : new HashSet<>();
-        for (ImportCheck.Good row : read.good()) {
+        for (MovementList.Row row : list.rows()) {
             if (row.named().item().isPresent()) {
                 items.add(row);
             } else {
@@ -71,8 +69,11 @@ class CheckingRows {
                 .collect(Collectors.groupingBy(row -> row.where().map(PlaceInput::region)))
                 .forEach((region, rows) ->
                         refuseItems(who, act, region.map(code -> new PlaceInput(code, "")), rows, refusals));
-        if (refusals.values().stream().anyMatch(refusal -> refusal.code().equals(GatedParts.ONLY_AT_GATE))) {
-            return read; // the commit refuses the file as a whole
+        Optional<Refusal> gated = refusals.values().stream()
+                .filter(refusal -> refusal.code().equals(GatedParts.ONLY_AT_GATE))
+                .findFirst();
+        if (gated.isPresent()) {
+            return new MovementList.Checked(who.organisation(), list, Map.of(), gated);
         }
         Map<String, BrandShare> known = resolver.units(who.organisation(), units.keySet(), refusal -> {
             if (!made.contains(refusal.subject())) {
@@ -87,18 +88,18 @@ class CheckingRows {
                 rules.refusals(who.organisation(), Movement.of(act, whereOf(units, name), List.of(share))).stream()
                         .findFirst()
                         .ifPresent(refusal -> put(refusals, units.get(name), refusal)));
-        Map<Integer, RowFault> faults = new TreeMap<>();
-        refusals.forEach((row, refusal) -> faults.put(row, fault(file, row, cause(file, refusal), refusal)));
+        Map<Integer, MovementList.RowRefusal> all = new TreeMap<>();
+        refusals.forEach((row, refusal) -> all.put(row, new MovementList.RowRefusal(refusal, false)));
         if (act.equals("pack")) {
-            targets(who, read.good(), known, refusals);
+            targets(who, list.rows(), known, refusals);
             refusals.forEach(
-                    (row, refusal) -> faults.putIfAbsent(row, fault(file, row, ImportFile.Field.INTO, refusal)));
+                    (row, refusal) -> all.putIfAbsent(row, new MovementList.RowRefusal(refusal, true)));
         }
-        return result(read, faults);
+        return new MovementList.Checked(who.organisation(), list, all, Optional.empty());
     }
 
     /** The units that other rows sell a part of, or that one entry cannot name. */
-    private List<Refusal> soldTwice(SignedIn who, List<ImportCheck.Good> items, Map<String, BrandShare> units) {
+    private List<Refusal> soldTwice(SignedIn who, List<MovementList.Row> items, Map<String, BrandShare> units) {
         List<Refusal> refusals = new ArrayList<>();
         Pieces sold = Pieces.ofItems(shares(who, items).stream()
                 .flatMap(share -> share.items().stream())
@@ -115,7 +116,7 @@ class CheckingRows {
     }
 
     /** The labels of the units out of which these rows ship or sell only some items. */
-    List<String> opened(SignedIn who, String act, List<ImportCheck.Good> rows) {
+    List<String> opened(SignedIn who, String act, List<MovementList.Row> rows) {
         return act.equals("ship") || act.equals("sell")
                 ? custody.partlySelected(who.organisation(), shares(who, rows)).stream()
                         .map(one -> one.goods().unit())
@@ -126,9 +127,9 @@ class CheckingRows {
 
     /** An unknown SSCC creates a new unit; an existing unit must be able to take contents. */
     private void targets(
-            SignedIn who, List<ImportCheck.Good> rows, Map<String, BrandShare> units, Map<Integer, Refusal> refusals) {
-        Map<String, List<ImportCheck.Good>> byTarget =
-                rows.stream().collect(Collectors.groupingBy(ImportCheck.Good::other));
+            SignedIn who, List<MovementList.Row> rows, Map<String, BrandShare> units, Map<Integer, Refusal> refusals) {
+        Map<String, List<MovementList.Row>> byTarget =
+                rows.stream().collect(Collectors.groupingBy(MovementList.Row::other));
         byTarget.forEach((named, into) -> {
             Optional<String> unit = resolver.unit(who.organisation(), named);
             Optional<Refusal> refusal = unit.isEmpty() && Sscc.read(named).isEmpty()
@@ -139,18 +140,18 @@ class CheckingRows {
         });
     }
 
-    private Optional<BrandShare> contents(SignedIn who, ImportCheck.Good row, Map<String, BrandShare> units) {
+    private Optional<BrandShare> contents(SignedIn who, MovementList.Row row, Map<String, BrandShare> units) {
         return row.named()
                 .item()
                 .flatMap(item -> share(who, item.brand(), List.of(item)))
                 .or(() -> Optional.ofNullable(units.get(row.named().unit())));
     }
 
-    private static Optional<PlaceInput> whereOf(Map<String, ImportCheck.Good> units, String name) {
-        return Optional.ofNullable(units.get(name)).flatMap(ImportCheck.Good::where);
+    private static Optional<PlaceInput> whereOf(Map<String, MovementList.Row> units, String name) {
+        return Optional.ofNullable(units.get(name)).flatMap(MovementList.Row::where);
     }
 
-    private static void put(Map<Integer, Refusal> refusals, ImportCheck.@Nullable Good row, Refusal refusal) {
+    private static void put(Map<Integer, Refusal> refusals, MovementList.@Nullable Row row, Refusal refusal) {
         if (row != null) {
             refusals.putIfAbsent(row.row(), refusal);
         }
@@ -161,11 +162,11 @@ class CheckingRows {
             SignedIn who,
             String act,
             Optional<PlaceInput> where,
-            List<ImportCheck.Good> rows,
+            List<MovementList.Row> rows,
             Map<Integer, Refusal> refusals) {
-        Function<List<ImportCheck.Good>, List<Refusal>> ask =
+        Function<List<MovementList.Row>, List<Refusal>> ask =
                 some -> rules.refusals(who.organisation(), Movement.ofEachItem(act, where, shares(who, some)));
-        List<ImportCheck.Good> open = rows;
+        List<MovementList.Row> open = rows;
         while (!open.isEmpty()) {
             List<Refusal> found = ask.apply(open);
             if (found.isEmpty()) {
@@ -184,9 +185,9 @@ class CheckingRows {
     }
 
     /** The rows whose items the refusals name. */
-    private static Map<Integer, Refusal> ofItems(List<ImportCheck.Good> rows, List<Refusal> found) {
+    private static Map<Integer, Refusal> ofItems(List<MovementList.Row> rows, List<Refusal> found) {
         Map<String, Integer> byItem = new HashMap<>();
-        for (ImportCheck.Good row : rows) {
+        for (MovementList.Row row : rows) {
             IssuedItem item = row.named().item().orElseThrow();
             byItem.put(item.ref() + "/" + item.index(), row.row());
         }
@@ -206,7 +207,7 @@ class CheckingRows {
 
     /** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
     private static Map<Integer, Refusal> ofProducts(
-            List<ImportCheck.Good> rows, Function<List<ImportCheck.Good>, List<Refusal>> ask) {
+            List<MovementList.Row> rows, Function<List<MovementList.Row>, List<Refusal>> ask) {
         Map<Integer, Refusal> refused = new HashMap<>();
         rows.stream()
                 .collect(Collectors.groupingBy(
@@ -220,7 +221,7 @@ class CheckingRows {
     }
 
     /** The items of the rows by brand, in portions of a size that one entry can name. */
-    private List<BrandShare> shares(SignedIn who, List<ImportCheck.Good> rows) {
+    private List<BrandShare> shares(SignedIn who, List<MovementList.Row> rows) {
         Map<OrganisationId, List<IssuedItem>> byBrand = new HashMap<>();
         rows.stream()
                 .flatMap(row -> row.named().item().stream())
@@ -257,34 +258,5 @@ class CheckingRows {
                                 .mapToInt(Integer::intValue)
                                 .toArray())))
                 .toList();
-    }
-
-    /** The cell that has to change. */
-    private static ImportFile.Field cause(ImportFile file, Refusal refusal) {
-        if (refusal.region().isEmpty()) {
-            return ImportFile.Field.CODE;
-        }
-        return file.columns().containsKey(ImportFile.Field.REGION) ? ImportFile.Field.REGION : ImportFile.Field.CITY;
-    }
-
-    private static RowFault fault(ImportFile file, int row, ImportFile.Field field, Refusal refusal) {
-        return new RowFault(
-                row,
-                file.column(field),
-                file.value(file.rows().get(row - 1), field),
-                RowFault.Kind.REFUSED,
-                "",
-                Optional.of(refusal));
-    }
-
-    private static ImportCheck.Result result(ImportCheck.Result read, Map<Integer, RowFault> refused) {
-        List<RowFault> faults = new ArrayList<>(read.faults());
-        faults.addAll(refused.values());
-        faults.sort(java.util.Comparator.comparingInt(RowFault::row));
-        return new ImportCheck.Result(
-                read.good().stream()
-                        .filter(row -> !refused.containsKey(row.row()))
-                        .toList(),
-                faults);
     }
 }

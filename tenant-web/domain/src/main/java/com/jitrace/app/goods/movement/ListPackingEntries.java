@@ -1,6 +1,7 @@
-package com.jitrace.app.goods.fileimport;
+package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.Sscc;
@@ -14,7 +15,6 @@ import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,45 +26,43 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Packs items into cases and cases onto pallets from the rows of a file, which may be in any order. An unknown SSCC creates a new unit. */
+/** Packs items into cases and cases onto pallets from the rows of a list, which may be in any order. An unknown SSCC creates a new unit. */
 @ApplicationScoped
-class PackingRows {
+class ListPackingEntries {
     private final Recording recording;
     private final UnitLabels labels;
-    private final Clock clock;
     private final Ids ids;
 
     @Inject
-    PackingRows(Recording recording, UnitLabels labels, Clock clock, Ids ids) {
+    ListPackingEntries(Recording recording, UnitLabels labels, Ids ids) {
         this.recording = recording;
         this.labels = labels;
-        this.clock = clock;
         this.ids = ids;
     }
 
     /** The unit into which rows are packed. */
     private record Target(String id, boolean isNew) {}
 
-    ImportingMovements.Outcome write(Session session, MovementImport file, CommittingImport.Work work) {
-        Map<String, List<ImportCheck.Good>> byUnit = work.rows().stream()
-                .collect(Collectors.groupingBy(ImportCheck.Good::other, LinkedHashMap::new, Collectors.toList()));
+    Recorded write(Session session, ListPlanner.Work work) {
+        Map<String, List<MovementList.Row>> byUnit = work.rows().stream()
+                .collect(Collectors.groupingBy(MovementList.Row::other, LinkedHashMap::new, Collectors.toList()));
         Optional<List<String>> order = order(byUnit);
         if (order.isEmpty()) {
-            return new ImportingMovements.NotTaken("movements.circle");
+            return notRecorded("movements.circle");
         }
         Map<String, BrandShare> made = new HashMap<>(work.units());
         Recording.Entries entries = recording.begin(session, List.of());
         for (String named : order.get()) {
-            List<ImportCheck.Good> rows = byUnit.getOrDefault(named, List.of());
+            List<MovementList.Row> rows = byUnit.getOrDefault(named, List.of());
             List<BrandShare> contents = new ArrayList<>(work.items(rows));
             rows.stream()
                     .flatMap(row -> Optional.ofNullable(made.get(row.named().unit())).stream())
                     .forEach(contents::add);
             if (contents.stream().map(share -> share.party().id()).distinct().count() != 1) {
-                return new ImportingMovements.NotTaken("capture.one-brand");
+                return notRecorded("capture.one-brand");
             }
             Target unit = target(session, named);
-            ImportCheck.Good first = rows.get(0);
+            MovementList.Row first = rows.get(0);
             Optional<String> refused = recording.add(
                     session,
                     entries,
@@ -72,12 +70,12 @@ class PackingRows {
                     List.of(BrandShare.together(Goods.unit(unit.id()), contents)),
                     (share, details) -> packings(unit.id(), contents, labelled(session, unit, named, details)));
             if (refused.isPresent()) {
-                return new ImportingMovements.NotTaken(refused.get());
+                return notRecorded(refused.get());
             }
             made.putIfAbsent(named, BrandShare.together(Goods.unit(unit.id()), contents));
         }
         Recorded.Waiting waiting = recording.send(session, work.who(), "pack", entries);
-        // the items of a case packed by this file are counted by their own rows
+        // the items of a case packed by this list are counted by their own rows
         int items = (int) work.rows().stream()
                         .filter(row -> row.named().item().isPresent())
                         .count()
@@ -85,12 +83,15 @@ class PackingRows {
                         .filter(unit -> !byUnit.containsKey(unit.getKey()))
                         .mapToInt(unit -> unit.getValue().count())
                         .sum();
-        file.committed(file.commitKeyToBe(), waiting.outboxIds(), items, clock.millis());
-        return CommittingImport.receipt(file, false);
+        return new Recorded.Waiting(waiting.outboxIds(), items);
+    }
+
+    private static Recorded notRecorded(String code) {
+        return new Recorded.NotRecorded(List.of(new Refusal("", code)));
     }
 
     /** Orders the units so that each is packed before the one that contains it; empty when units contain each other. */
-    static Optional<List<String>> order(Map<String, List<ImportCheck.Good>> byUnit) {
+    private static Optional<List<String>> order(Map<String, List<MovementList.Row>> byUnit) {
         List<String> order = new ArrayList<>();
         Set<String> left = new HashSet<>(byUnit.keySet());
         while (!left.isEmpty()) {

@@ -1,13 +1,14 @@
-package com.jitrace.app.goods.packing;
+package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
@@ -24,22 +25,22 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Numbers and labels new cases and their pallet, and writes their checked packings as one decision. */
+/** Plans the filling of new cases and their pallet: all of them or none. */
 @ApplicationScoped
-class CaseEntries {
-    static final String PACK = "pack";
+class CasePlanner {
+    private static final String PACK = "pack";
 
-    private final Databases databases;
+    private final SelectionResolver resolver;
+    private final MovementRules rules;
     private final Recording recording;
-    private final NumberingUnits numbers;
     private final UnitLabels labels;
     private final Ids ids;
 
     @Inject
-    CaseEntries(Databases databases, Recording recording, NumberingUnits numbers, UnitLabels labels, Ids ids) {
-        this.databases = databases;
+    CasePlanner(SelectionResolver resolver, MovementRules rules, Recording recording, UnitLabels labels, Ids ids) {
+        this.resolver = resolver;
+        this.rules = rules;
         this.recording = recording;
-        this.numbers = numbers;
         this.labels = labels;
         this.ids = ids;
     }
@@ -47,35 +48,35 @@ class CaseEntries {
     /** A new case or pallet, and what goes into it. */
     private record Filling(String unit, Optional<Sscc> label, Packing.Contents contents) {}
 
-    PackingIntoCases.Outcome write(
-            SignedIn who, PackingIntoCases.Line line, BrandShare share, Optional<PlaceInput> where) {
-        List<Filling> fillings = fillings(line, share.party().tenant());
-        Optional<String> refused = databases.of(
-                who.organisation(), session -> write(session, who, recording.now(PACK, where), share, fillings));
-        if (refused.isPresent()) {
-            return new PackingIntoCases.Stopped(List.of(new Refusal("", refused.get())));
+    MovementPlan fill(SignedIn who, FillCases command) {
+        ResolvedSelection items = resolver.resolve(who.organisation(), command.items());
+        List<Refusal> refusals = items.refusals().isEmpty()
+                ? rules.refusals(who.organisation(), Movement.ofEachItem(PACK, command.where(), items.shares()))
+                : items.refusals();
+        if (!refusals.isEmpty()) {
+            return new MovementPlan.Refused(refusals);
         }
-        Filling last = fillings.getLast();
-        return new PackingIntoCases.Packed(
-                share.count(),
-                line.cases(),
-                line.pallet() ? last.label().map(Sscc::value).orElse(last.unit()) : "");
+        BrandShare share = items.shares().getFirst();
+        return new MovementPlan.Deferred(() -> {
+            List<Filling> fillings = fillings(command, share.party().tenant());
+            return new MovementPlan.Ready(session -> write(session, who, command, share, fillings));
+        });
     }
 
     /** The cases, then the pallet. */
-    private List<Filling> fillings(PackingIntoCases.Line line, OrganisationId brand) {
+    private List<Filling> fillings(FillCases command, OrganisationId brand) {
         Iterator<Sscc> free =
-                numbers.nextOf(brand, line.cases() + (line.pallet() ? 1 : 0)).iterator();
+                command.numbers().next(brand, command.cases() + (command.pallet() ? 1 : 0)).iterator();
         List<Filling> all = new ArrayList<>();
-        for (int done = 0; done < line.cases(); done++) {
-            int first = line.items().first() + done * line.each();
-            int last = first + Math.min(line.each() - 1, line.items().last() - first);
+        for (int done = 0; done < command.cases(); done++) {
+            int first = command.items().first() + done * command.each();
+            int last = first + Math.min(command.each() - 1, command.items().last() - first);
             all.add(filling(
                     free,
                     new Packing.Contents(
-                            List.of(new BatchItems(line.items().ref(), Ranges.of(first, last))), List.of())));
+                            List.of(new BatchItems(command.items().ref(), Ranges.of(first, last))), List.of())));
         }
-        if (line.pallet()) {
+        if (command.pallet()) {
             all.add(filling(
                     free,
                     new Packing.Contents(
@@ -88,9 +89,8 @@ class CaseEntries {
         return new Filling(ids.next(), free.hasNext() ? Optional.of(free.next()) : Optional.empty(), contents);
     }
 
-    /** Returns the key of a text when the packing is refused. */
-    private Optional<String> write(
-            Session session, SignedIn who, Recording.Event act, BrandShare items, List<Filling> fillings) {
+    private Recorded write(Session session, SignedIn who, FillCases command, BrandShare items, List<Filling> fillings) {
+        Recording.Event act = recording.now(PACK, command.where());
         Recording.Entries entries = recording.begin(session, List.of());
         for (Filling one : fillings) {
             Optional<String> refused = recording.add(
@@ -100,11 +100,13 @@ class CaseEntries {
                     List.of(items.of(Goods.unit(one.unit()), 0)),
                     (share, details) -> List.of(new Pack(one.unit(), one.contents(), labelled(session, one, details))));
             if (refused.isPresent()) {
-                return refused;
+                return new Recorded.NotRecorded(List.of(new Refusal("", refused.get())));
             }
         }
-        recording.send(session, who, PACK, entries);
-        return Optional.empty();
+        Optional<Recorded.Unit> pallet = Optional.of(fillings.getLast())
+                .filter(last -> command.pallet())
+                .map(last -> new Recorded.Unit(last.unit(), last.label().map(Sscc::value).orElse(last.unit())));
+        return new Recorded.Waiting(recording.send(session, who, PACK, entries).outboxIds(), items.count(), pallet);
     }
 
     private Details labelled(Session session, Filling filling, Details details) {
