@@ -1,5 +1,8 @@
-package com.jitrace.app.goods.movement;
+package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.goods.movement.FreshReads;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AuthorisationChoice;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -22,6 +25,11 @@ class AuthorisationRule implements MovementRule {
     @Override
     public Stage stage() {
         return Stage.AUTHORISATION;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return procedure == Movement.Procedure.PLAIN;
     }
 
     @Override

@@ -1,5 +1,8 @@
-package com.jitrace.app.goods.movement;
+package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.goods.movement.FreshReads;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -35,9 +38,13 @@ class UnfinishedRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return procedure == Movement.Procedure.PLAIN && Set.of("ship", "sell").contains(act);
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        if (!Set.of("ship", "sell").contains(movement.act())
-                || movement.shares().stream().noneMatch(BrandShare::own)) {
+        if (movement.shares().stream().noneMatch(BrandShare::own)) {
             return List.of();
         }
         return BlockedGoods.refusals(reads.confirmed(self, session -> among(session, movement)));

@@ -1,5 +1,7 @@
-package com.jitrace.app.goods.movement;
+package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -19,9 +21,12 @@ class OwnerRule implements MovementRule {
     }
 
     @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("return");
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return movement.act().equals("return")
-                ? BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares())))
-                : List.of();
+        return BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares())));
     }
 }
