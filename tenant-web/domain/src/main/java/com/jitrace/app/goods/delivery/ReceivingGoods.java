@@ -63,7 +63,12 @@ public class ReceivingGoods {
     private final ReportingDeliveries reports;
 
     @Inject
-    ReceivingGoods(UnitOfWork unitOfWork, IncomingPieces incoming, ReadingScans scans, ReceiptEntries entries, ReportingDeliveries reports) {
+    ReceivingGoods(
+            UnitOfWork unitOfWork,
+            IncomingPieces incoming,
+            ReadingScans scans,
+            ReceiptEntries entries,
+            ReportingDeliveries reports) {
         this.unitOfWork = unitOfWork;
         this.incoming = incoming;
         this.scans = scans;

@@ -117,7 +117,8 @@ class SettlementMoves {
                         share,
                         List.of("receive", "ship"),
                         Long.MAX_VALUE,
-                        (one, details) -> List.of(new Receive(one.goods(), details), new Ship(one.goods(), sender, details)))
+                        (one, details) ->
+                                List.of(new Receive(one.goods(), details), new Ship(one.goods(), sender, details)))
                 : always(share, "ship", (goods, details) -> List.of(new Ship(goods, sender, details)));
     }
 

@@ -59,7 +59,12 @@ public class SettlingDeliveries {
     private final Events events;
 
     @Inject
-    SettlingDeliveries(UnitOfWork unitOfWork, FollowingReports following, SettlementMoves moves, MovementRules rules, Events events) {
+    SettlingDeliveries(
+            UnitOfWork unitOfWork,
+            FollowingReports following,
+            SettlementMoves moves,
+            MovementRules rules,
+            Events events) {
         this.unitOfWork = unitOfWork;
         this.following = following;
         this.moves = moves;
@@ -125,7 +130,11 @@ public class SettlingDeliveries {
 
     /** @param refusal of a rule; it does not count when the other side is asked instead, because nothing moves then */
     private Settlement settle(
-            Session session, SignedIn who, Choice choice, List<SettlementMoves.Move> planned, Optional<Refusal> refusal) {
+            Session session,
+            SignedIn who,
+            Choice choice,
+            List<SettlementMoves.Move> planned,
+            Optional<Refusal> refusal) {
         DeliveryReport report = new DeliveryReports(session).find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDecision.KEEP) {

@@ -28,7 +28,8 @@ class CheckingImport {
     private final RecordingMovements movements;
 
     @Inject
-    CheckingImport(UnitOfWork unitOfWork, VisibleCodes visibleCodes, AddresseeNames partners, RecordingMovements movements) {
+    CheckingImport(
+            UnitOfWork unitOfWork, VisibleCodes visibleCodes, AddresseeNames partners, RecordingMovements movements) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
@@ -46,14 +47,17 @@ class CheckingImport {
                 file,
                 good.size(),
                 result.faults(),
-                ImportPreview.of(
-                        row.act(), file, good, movements.openedUnits(result.rows())));
+                ImportPreview.of(row.act(), file, good, movements.openedUnits(result.rows())));
     }
 
     Result check(MovementImport row) {
         ImportFile file = row.file();
         ImportCheck.Result read = new ImportCheck(
-                        file, row.act(), unitOfWork.now(), issued(), partners.of(unitOfWork.user().organisation()))
+                        file,
+                        row.act(),
+                        unitOfWork.now(),
+                        issued(),
+                        partners.of(unitOfWork.user().organisation()))
                 .check();
         MovementList.Checked checked = movements.check(new MovementList(row.act(), read.good()));
         List<RowFault> faults = new ArrayList<>(read.faults());

@@ -49,11 +49,15 @@ public class CommittingImport {
             }
             return switch (write.get()) {
                 case Recorded.Waiting waiting -> {
-                    row.leaveOut(checked.faults().stream().map(RowFault::row).distinct().toList());
+                    row.leaveOut(checked.faults().stream()
+                            .map(RowFault::row)
+                            .distinct()
+                            .toList());
                     row.committed(row.commitKeyToBe(), waiting.outboxIds(), waiting.items(), clock.millis());
                     yield receipt(row, false);
                 }
-                case Recorded.NotRecorded not -> new ImportingMovements.NotTaken(not.refusals().getFirst().code());
+                case Recorded.NotRecorded not ->
+                    new ImportingMovements.NotTaken(not.refusals().getFirst().code());
             };
         });
     }

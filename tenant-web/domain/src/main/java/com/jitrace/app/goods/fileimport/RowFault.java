@@ -88,7 +88,12 @@ public record RowFault(
         if (refusal.isPresent()) {
             return refusal.get()
                     .blocked()
-                    .map(one -> refusal.get().sentence(texts, value, 1, one.why() == BlockReason.UNDER_WAY ? party.apply(one.other()) : one.other()))
+                    .map(one -> refusal.get()
+                            .sentence(
+                                    texts,
+                                    value,
+                                    1,
+                                    one.why() == BlockReason.UNDER_WAY ? party.apply(one.other()) : one.other()))
                     .orElseGet(() -> refusal.get().sentence(texts));
         }
         return switch (problem) {

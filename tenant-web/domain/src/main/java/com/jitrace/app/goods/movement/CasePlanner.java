@@ -65,8 +65,9 @@ class CasePlanner {
 
     /** The cases, then the pallet. */
     private List<Filling> fillings(FillCases command, OrganisationId brand) {
-        Iterator<Sscc> free =
-                command.numbers().next(brand, command.cases() + (command.pallet() ? 1 : 0)).iterator();
+        Iterator<Sscc> free = command.numbers()
+                .next(brand, command.cases() + (command.pallet() ? 1 : 0))
+                .iterator();
         List<Filling> all = new ArrayList<>();
         for (int done = 0; done < command.cases(); done++) {
             int first = command.items().first() + done * command.each();
@@ -105,7 +106,8 @@ class CasePlanner {
         }
         Optional<Recorded.Unit> pallet = Optional.of(fillings.getLast())
                 .filter(last -> command.pallet())
-                .map(last -> new Recorded.Unit(last.unit(), last.label().map(Sscc::value).orElse(last.unit())));
+                .map(last -> new Recorded.Unit(
+                        last.unit(), last.label().map(Sscc::value).orElse(last.unit())));
         return new Recorded.Waiting(recording.send(session, who, PACK, entries).outboxIds(), items.count(), pallet);
     }
 

@@ -46,11 +46,14 @@ class CorrectionPlanner {
                 .filter(s -> s instanceof com.jitrace.chain.entry.Movement && !(s instanceof Correct))
                 .toList();
         List<BrandShare> shares = records.shares(
-                self, certified, movements.stream().map(CorrectionPlanner::goods).toList());
+                self,
+                certified,
+                movements.stream().map(CorrectionPlanner::goods).toList());
         if (shares.isEmpty()) {
             return MovementPlan.refused("", "capture.not-correctable");
         }
-        List<Refusal> refusals = rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, "correct", where, shares));
+        List<Refusal> refusals =
+                rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, "correct", where, shares));
         return MovementPlan.unless(refusals, session -> {
             List<BrandShare> one = List.of(merged(shares));
             return recording.write(

@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.dhatim.fastexcel.reader.Row;
 import org.jspecify.annotations.Nullable;
 
 /** Checks whether the rows of a list can be recorded, by the same rules as single records but in few queries for many rows. */
@@ -92,8 +91,7 @@ class ListChecker {
         refusals.forEach((row, refusal) -> all.put(row, new MovementList.RowRefusal(refusal, false)));
         if (act.equals("pack")) {
             targets(who, list.rows(), known, refusals);
-            refusals.forEach(
-                    (row, refusal) -> all.putIfAbsent(row, new MovementList.RowRefusal(refusal, true)));
+            refusals.forEach((row, refusal) -> all.putIfAbsent(row, new MovementList.RowRefusal(refusal, true)));
         }
         return new MovementList.Checked(who.organisation(), list, all, Optional.empty());
     }

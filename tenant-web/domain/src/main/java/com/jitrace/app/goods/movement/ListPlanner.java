@@ -45,7 +45,12 @@ class ListPlanner {
     private final ListPackingEntries packings;
 
     @Inject
-    ListPlanner(Organisations organisations, SelectionResolver resolver, Partners partners, Recording recording, ListPackingEntries packings) {
+    ListPlanner(
+            Organisations organisations,
+            SelectionResolver resolver,
+            Partners partners,
+            Recording recording,
+            ListPackingEntries packings) {
         this.organisations = organisations;
         this.resolver = resolver;
         this.partners = partners;

@@ -52,11 +52,17 @@ public record MovementList(String act, List<Row> rows) {
         private final Map<Integer, RowRefusal> refusals;
         private final Optional<Refusal> ofWholeList;
 
-        Checked(OrganisationId organisation, MovementList list, Map<Integer, RowRefusal> refusals, Optional<Refusal> ofWholeList) {
+        Checked(
+                OrganisationId organisation,
+                MovementList list,
+                Map<Integer, RowRefusal> refusals,
+                Optional<Refusal> ofWholeList) {
             this.organisation = organisation;
             this.list = new MovementList(
                     list.act(),
-                    list.rows().stream().filter(row -> !refusals.containsKey(row.row())).toList());
+                    list.rows().stream()
+                            .filter(row -> !refusals.containsKey(row.row()))
+                            .toList());
             this.refusals = Collections.unmodifiableMap(new TreeMap<>(refusals));
             this.ofWholeList = ofWholeList;
         }

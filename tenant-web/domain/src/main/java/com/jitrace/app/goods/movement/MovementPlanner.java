@@ -22,7 +22,12 @@ class MovementPlanner {
     private final CorrectionPlanner corrections;
 
     @Inject
-    MovementPlanner(ItemPlanner items, ShipmentPlanner shipments, PackingPlanner packings, CasePlanner cases, CorrectionPlanner corrections) {
+    MovementPlanner(
+            ItemPlanner items,
+            ShipmentPlanner shipments,
+            PackingPlanner packings,
+            CasePlanner cases,
+            CorrectionPlanner corrections) {
         this.items = items;
         this.shipments = shipments;
         this.packings = packings;

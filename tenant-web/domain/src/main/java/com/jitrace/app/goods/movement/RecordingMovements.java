@@ -29,7 +29,12 @@ public class RecordingMovements {
     private final CurrentUser user;
 
     @Inject
-    RecordingMovements(Databases databases, MovementPlanner planner, ListChecker listChecker, ListPlanner listPlanner, CurrentUser user) {
+    RecordingMovements(
+            Databases databases,
+            MovementPlanner planner,
+            ListChecker listChecker,
+            ListPlanner listPlanner,
+            CurrentUser user) {
         this.databases = databases;
         this.planner = planner;
         this.listChecker = listChecker;

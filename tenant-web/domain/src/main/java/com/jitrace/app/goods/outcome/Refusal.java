@@ -46,12 +46,14 @@ public record Refusal(
 
     /** The text; it calls blocked goods by the subject. */
     public String sentence(Texts texts) {
-        return region.map(one -> one.sentence(texts)).orElseGet(() -> texts.say(code, textArguments().toArray()));
+        return region.map(one -> one.sentence(texts))
+                .orElseGet(() -> texts.say(code, textArguments().toArray()));
     }
 
     /** All arguments of the text, with those of blocked goods. */
     public List<Object> textArguments() {
-        return blocked.map(one -> textArguments(subject, one.goods().count(), one.other())).orElse(arguments);
+        return blocked.map(one -> textArguments(subject, one.goods().count(), one.other()))
+                .orElse(arguments);
     }
 
     /**
@@ -64,7 +66,8 @@ public record Refusal(
     }
 
     private List<Object> textArguments(String goods, int count, String other) {
-        List<Object> values = new ArrayList<>(List.of(goods, count, other, blocked.map(BlockedGoods::remedy).orElse("")));
+        List<Object> values = new ArrayList<>(
+                List.of(goods, count, other, blocked.map(BlockedGoods::remedy).orElse("")));
         values.addAll(arguments);
         return values;
     }

@@ -22,10 +22,13 @@ public class FillingCases {
 
     /** Packs all cases or none. */
     public PackingIntoCases.Outcome fill(PackingIntoCases.Line line, Optional<PlaceInput> where) {
-        return switch (movements.record(new FillCases(line.items(), line.each(), line.pallet(), numbers::nextOf, where))) {
+        return switch (movements.record(
+                new FillCases(line.items(), line.each(), line.pallet(), numbers::nextOf, where))) {
             case Recorded.Waiting waiting ->
                 new PackingIntoCases.Packed(
-                        waiting.items(), line.cases(), waiting.unit().map(Recorded.Unit::label).orElse(""));
+                        waiting.items(),
+                        line.cases(),
+                        waiting.unit().map(Recorded.Unit::label).orElse(""));
             case Recorded.NotRecorded not -> new PackingIntoCases.Stopped(not.refusals());
         };
     }

@@ -93,8 +93,14 @@ public class AssemblyRecorder {
      *
      * @param item the share that names the item
      */
-    public Recorded build(Session session, SignedIn who, String act, Optional<PlaceInput> where, BrandShare item, Work work) {
-        BrandShare share = new BrandShare(item.party(), item.own(), item.goods(), work.products(), work.parts().size());
+    public Recorded build(
+            Session session, SignedIn who, String act, Optional<PlaceInput> where, BrandShare item, Work work) {
+        BrandShare share = new BrandShare(
+                item.party(),
+                item.own(),
+                item.goods(),
+                work.products(),
+                work.parts().size());
         ItemName name = new ItemName(work.item().ref(), work.item().index());
         Building.Parts parts = new Building.Parts(
                 work.items(),

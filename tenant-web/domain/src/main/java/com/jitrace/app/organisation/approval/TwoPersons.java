@@ -90,7 +90,7 @@ public class TwoPersons {
         }
         Optional<ApprovalRequest> approved = find(id).filter(request -> approve && isFor(request, who));
         Optional<ApprovalRequest> tooClose = approved.filter(request -> sponsors.anotherMustDecide(
-                        who, request.askedBy(), handler(request.kind()).deciders()));
+                who, request.askedBy(), handler(request.kind()).deciders()));
         if (tooClose.isPresent()) {
             return new Hindered("approvals.sponsored", List.of(tooClose.get().askedByName()));
         }

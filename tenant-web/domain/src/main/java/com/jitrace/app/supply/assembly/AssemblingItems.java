@@ -37,7 +37,6 @@ public class AssemblingItems {
     /** Most lots in one assembly. */
     public static final int LOTS_MAX = 500;
 
-
     /**
      * The scanned codes.
      *
@@ -63,7 +62,8 @@ public class AssemblingItems {
     private final CountedFlows flows;
 
     @Inject
-    AssemblingItems(UnitOfWork unitOfWork, BenchReader reader, LotPicker picker, BenchMovements movements, CountedFlows flows) {
+    AssemblingItems(
+            UnitOfWork unitOfWork, BenchReader reader, LotPicker picker, BenchMovements movements, CountedFlows flows) {
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.picker = picker;

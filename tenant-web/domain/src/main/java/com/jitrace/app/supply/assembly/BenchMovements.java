@@ -43,7 +43,12 @@ class BenchMovements {
     private final AssemblyRecorder recorder;
 
     @Inject
-    BenchMovements(UnitOfWork unitOfWork, Organisations organisations, SelectionResolver resolver, MovementRules rules, AssemblyRecorder recorder) {
+    BenchMovements(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            SelectionResolver resolver,
+            MovementRules rules,
+            AssemblyRecorder recorder) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.resolver = resolver;
@@ -61,12 +66,21 @@ class BenchMovements {
         Party party = organisations.findParty(who.organisation(), item.brand()).orElseThrow();
         boolean own = item.brand().equals(who.organisation());
         BrandShare share = new BrandShare(
-                party, own, Goods.items(item.ref(), Ranges.of(item.index(), item.index())), Set.of(item.productId()), 1);
+                party,
+                own,
+                Goods.items(item.ref(), Ranges.of(item.index(), item.index())),
+                Set.of(item.productId()),
+                1);
         List<BrandShare> shares = new ArrayList<>(List.of(share));
         if (!work.parts().isEmpty()) {
             Set<String> products =
                     work.parts().stream().map(AssemblySnapshot.Piece::productId).collect(Collectors.toSet());
-            shares.add(new BrandShare(party, own, new Goods.Loose(work.items()), products, work.parts().size()));
+            shares.add(new BrandShare(
+                    party,
+                    own,
+                    new Goods.Loose(work.items()),
+                    products,
+                    work.parts().size()));
         }
         return record(act, where, shares, session -> recorder.build(session, who, act, where, share, work));
     }
@@ -120,7 +134,8 @@ class BenchMovements {
     private Recorded record(
             String act, Optional<PlaceInput> where, List<BrandShare> shares, Function<Session, Recorded> write) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<Refusal> refusals = rules.firstRefusals(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
+        List<Refusal> refusals =
+                rules.firstRefusals(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
         return refusals.isEmpty() ? unitOfWork.inDatabaseOf(self, write) : new Recorded.NotRecorded(refusals);
     }
 

@@ -38,7 +38,12 @@ class BenchReader {
     private final CountedLots lots;
 
     @Inject
-    BenchReader(UnitOfWork unitOfWork, VisibleCodes visibleCodes, CodeLookup codeLookup, ReadModel model, CountedLots lots) {
+    BenchReader(
+            UnitOfWork unitOfWork,
+            VisibleCodes visibleCodes,
+            CodeLookup codeLookup,
+            ReadModel model,
+            CountedLots lots) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.codeLookup = codeLookup;

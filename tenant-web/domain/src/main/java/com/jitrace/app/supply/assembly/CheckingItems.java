@@ -29,8 +29,7 @@ public class CheckingItems {
     private final Clock clock;
 
     @Inject
-    CheckingItems(
-            Databases databases, BenchReader reader, UnfinishedItems unfinished, CurrentUser user, Clock clock) {
+    CheckingItems(Databases databases, BenchReader reader, UnfinishedItems unfinished, CurrentUser user, Clock clock) {
         this.databases = databases;
         this.reader = reader;
         this.unfinished = unfinished;

@@ -30,7 +30,12 @@ class CountedFlows {
     private final BenchMovements movements;
 
     @Inject
-    CountedFlows(UnitOfWork unitOfWork, Catalogue catalogue, Organisations organisations, Partners partners, BenchMovements movements) {
+    CountedFlows(
+            UnitOfWork unitOfWork,
+            Catalogue catalogue,
+            Organisations organisations,
+            Partners partners,
+            BenchMovements movements) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.organisations = organisations;
@@ -42,7 +47,8 @@ class CountedFlows {
         if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
             return refused(label, "capture.lot-form");
         }
-        if (!unitOfWork.inOwnDatabase(session -> catalogue.find(session, product).isPresent())) {
+        if (!unitOfWork.inOwnDatabase(
+                session -> catalogue.find(session, product).isPresent())) {
             return refused(product, "assembly.bill-product");
         }
         return record(

@@ -101,7 +101,8 @@ public class ClearingGates {
         }
         return units.now(session, self, goods)
                 .filter(ClearingGates::lies)
-                .map(unit -> new WaitingGoods(new PartUnit(unit.id(), unit.parts().size(), List.of()), unit.parts()));
+                .map(unit ->
+                        new WaitingGoods(new PartUnit(unit.id(), unit.parts().size(), List.of()), unit.parts()));
     }
 
     /** Asks the rules for movements, before the gates are locked. */
@@ -113,7 +114,10 @@ public class ClearingGates {
                 self.organisation(),
                 session -> find.apply(session)
                         .map(found -> new GateMovement(
-                                act, gate(session, found.parts()).region(), found.arrival().goods(), found.parts())));
+                                act,
+                                gate(session, found.parts()).region(),
+                                found.arrival().goods(),
+                                found.parts())));
         return movement.flatMap(one -> finding.refusal(self.organisation(), one));
     }
 

@@ -69,8 +69,8 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, bool
                     .with(measured.isEmpty() ? PartStanding.Sample.PASSED : PartStanding.Sample.NONE);
         }
         KnownPart part = before.with(standing);
-        GateDecision decision = unlessRefused(
-                        part.decision(expected).and(measured.stream().map(Finding::reason).toList()))
+        GateDecision decision = unlessRefused(part.decision(expected)
+                        .and(measured.stream().map(Finding::reason).toList()))
                 .after(scan.offline());
         if (decision.isAccepted()) {
             sample.count(List.of(part));

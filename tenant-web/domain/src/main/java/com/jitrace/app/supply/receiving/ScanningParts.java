@@ -166,7 +166,11 @@ public class ScanningParts {
             Session session, String gate, List<KnownPart> part, Optional<KnownUnit> unit) {
         if (unit.isPresent()) {
             return GateMovement.at(
-                    session, gate, GateMovement.RECEIVE, Goods.unit(unit.get().id()), unit.get().parts());
+                    session,
+                    gate,
+                    GateMovement.RECEIVE,
+                    Goods.unit(unit.get().id()),
+                    unit.get().parts());
         }
         return part.isEmpty()
                 ? Optional.empty()
@@ -210,7 +214,8 @@ public class ScanningParts {
 
     private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Optional<Refusal> refusal) {
         GateMemory memory = new GateMemory(session);
-        ScanRules rules = new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan(), refusal.isPresent());
+        ScanRules rules =
+                new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan(), refusal.isPresent());
         if (seen.unit().isPresent()) {
             KnownUnit unit = seen.unit().get().completed(memory, seen.height());
             return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), refusal)
@@ -234,7 +239,12 @@ public class ScanningParts {
     }
 
     private Decided store(
-            Session session, ReceivingGate gate, Asked asked, Optional<GateArrival> arrival, ScanRules.Ruling ruling, Optional<Refusal> refusal) {
+            Session session,
+            ReceivingGate gate,
+            Asked asked,
+            Optional<GateArrival> arrival,
+            ScanRules.Ruling ruling,
+            Optional<Refusal> refusal) {
         String words = refusal.filter(one -> ruling.decision().reasons().contains(Reason.AGAINST_RULE))
                 .map(ScanningParts::words)
                 .orElse("");

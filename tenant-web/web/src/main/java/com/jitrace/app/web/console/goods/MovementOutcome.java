@@ -61,7 +61,8 @@ public class MovementOutcome {
 
     private String sentence(Refusal refusal, BlockedGoods blocked) {
         String other = blocked.why() == BlockReason.UNDER_WAY ? phrases.party(blocked.other()) : blocked.other();
-        return refusal.sentence(shell.text(), name(blocked.goods()), blocked.goods().count(), other);
+        return refusal.sentence(
+                shell.text(), name(blocked.goods()), blocked.goods().count(), other);
     }
 
     /** The validators' finding about the goods, as a sentence. */

@@ -82,7 +82,9 @@ public class AssemblePage {
     private Recorded named(Recorded recorded) {
         return recorded instanceof Recorded.NotRecorded not
                 ? new Recorded.NotRecorded(not.refusals().stream()
-                        .map(one -> one.subject().matches("[0-9a-f]{32}") ? one.withSubject(names.product(one.subject())) : one)
+                        .map(one -> one.subject().matches("[0-9a-f]{32}")
+                                ? one.withSubject(names.product(one.subject()))
+                                : one)
                         .toList())
                 : recorded;
     }
@@ -137,8 +139,8 @@ public class AssemblePage {
         return built == null
                 ? List.of()
                 : built.refusals().stream()
-                        .map(refusal ->
-                                new Fault(shell.items(names.product(refusal.subject())), refusal.sentence(shell.text())))
+                        .map(refusal -> new Fault(
+                                shell.items(names.product(refusal.subject())), refusal.sentence(shell.text())))
                         .toList();
     }
 

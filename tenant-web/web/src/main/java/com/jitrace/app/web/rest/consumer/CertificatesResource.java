@@ -1,6 +1,5 @@
 package com.jitrace.app.web.rest.consumer;
 
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import com.jitrace.app.consumer.certificate.CertifyingOwners;
 import com.jitrace.app.consumer.certificate.StatusLists;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
@@ -17,6 +16,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
