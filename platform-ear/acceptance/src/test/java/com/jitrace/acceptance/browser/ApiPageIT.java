@@ -2,6 +2,7 @@ package com.jitrace.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.jitrace.acceptance.Screenshots;
 import com.jitrace.acceptance.SharedSite;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;

@@ -54,7 +54,7 @@ final class BreakingChanges {
 
     private void operation(Operation old, Operation today, String call) {
         for (String fixed : List.of("operationId", "x-scope")) {
-            demand(old.json().get(fixed).equals(today.json().get(fixed)), call + " has another " + fixed);
+            demand(old.json().getString(fixed).equals(today.json().getString(fixed)), call + " has another " + fixed);
         }
         demand(
                 today.roles().isEmpty()
