@@ -59,7 +59,7 @@ public final class TestApplication {
         database = new TestDatabase(new TestTransactions());
         beans = new Weld()
                 .skipShutdownHook()
-                .addBeanClasses(Provided.class, PresentSlices.class)
+                .addBeanClasses(Provided.class, PresentSlices.class, TestRule.class)
                 .addExtension(new Login(database.login()))
                 .addServices(Units.on(database))
                 .initialize();
