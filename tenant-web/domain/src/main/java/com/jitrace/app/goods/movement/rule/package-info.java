@@ -1,4 +1,4 @@
-/** The rules for movements that no other package has the facts for.
+/** Built-in rules for movements: gates, authorisations, unfinished, recalled and owned goods.
  *
  * <p>movement → <b>rule</b> → refusal
  */
