@@ -38,7 +38,7 @@ final class BootCommands {
                 "set " + HTTP + "trace-enabled=false",
                 "set configs.config.server-config.microprofile-metrics-configuration.enabled=false",
                 // the application serves the description that its build made; Payara's own loses required fields
-                "set configs.config.server-config.microprofile-openapi-configuration.enabled=false",
+                "set-openapi-configuration --enabled=false",
                 "create-jdbc-connection-pool --datasourceclassname=com.mysql.cj.jdbc.MysqlDataSource"
                         + " --restype=javax.sql.DataSource --steadypoolsize=2 --maxpoolsize=48 --poolresize=2"
                         + " --maxwait=10000 --isconnectvalidatereq=true --validateatmostonceperiod=1 --validationmethod=custom-validation"

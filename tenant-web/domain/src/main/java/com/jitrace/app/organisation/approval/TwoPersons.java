@@ -38,12 +38,7 @@ public class TwoPersons {
      *
      * @param code key of the text that says what to do
      */
-    public record Hindered(String code, List<Object> arguments) implements Decision {
-        /** The first argument of the text, or "". */
-        public String argument() {
-            return arguments.isEmpty() ? "" : String.valueOf(arguments.getFirst());
-        }
-    }
+    public record Hindered(String code, List<Object> arguments) implements Decision {}
 
     /** The signed-in user made the request and cannot decide it. */
     public record OwnRequest() implements Decision {}

@@ -108,7 +108,8 @@ class MovementRulesTest {
         TestChannel wine = TestChannel.of("Corrected wine");
         Recorded sale = wine.asBrand(() -> MOVEMENTS.record(new SellGoods(wine.items(0, 1), TestChannel.LYON)));
         TestChannel.certified(sale);
-        CorrectRecord correction = new CorrectRecord(((Recorded.Waiting) sale).outboxIds().getFirst(), Optional.empty());
+        CorrectRecord correction =
+                new CorrectRecord(((Recorded.Waiting) sale).outboxIds().getFirst(), Optional.empty());
         Supplier<Recorded> correct = () -> wine.asBrand(() -> MOVEMENTS.record(correction));
 
         assertThat(refused(wine.brand(), "CORRECTION correct [2]", correct)).isEqualTo(NOT_RECORDED);

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class RefusalTest {
     @Test
     void itsArgumentsFillTheTextAndSurviveANewSubject() {
-        Refusal refusal = new Refusal("", "recall.secured").withArguments(7, 1200).withSubject("7F3KQ");
+        Refusal refusal =
+                new Refusal("", "recall.secured").withArguments(7, 1200).withSubject("7F3KQ");
 
         assertThat(refusal.sentence(Texts.in(Language.ENGLISH))).isEqualTo("7 of 1,200 items are off sale");
     }

@@ -31,8 +31,9 @@ public final class Answers {
             this(subject, code, detail, Optional.empty());
         }
 
-        public static Fault of(Refusal refusal) {
-            return fault(refusal, List.of(), Texts.in(Language.ENGLISH));
+        public static Fault of(String subject, Refusal refusal) {
+            Fault worded = fault(refusal, List.of(), Texts.in(Language.ENGLISH));
+            return new Fault(subject, worded.code(), worded.detail());
         }
 
         public static Fault of(String subject, String code, Object... arguments) {

@@ -131,7 +131,7 @@ public class QuarantinedGoodsResource {
             when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
             case ClearingGates.NotCleared not ->
                 Answers.refused(
-                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.unit(), not.code())));
+                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.unit(), not.refusal())));
         };
     }
 }

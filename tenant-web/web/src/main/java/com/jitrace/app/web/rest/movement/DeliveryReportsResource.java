@@ -122,7 +122,10 @@ public class DeliveryReportsResource {
             case SettlingDeliveries.NotSettled not
             when not.code().equals(SettlingDeliveries.UNKNOWN) -> throw Requests.notFound();
             case SettlingDeliveries.NotSettled not ->
-                Answers.refused("NOT_DECIDED", "Nothing was decided", List.of(Answers.Fault.of("", not.code())));
+                Answers.refused(
+                        "NOT_DECIDED",
+                        "Nothing was decided",
+                        List.of(Answers.Fault.of(not.refusal().subject(), not.refusal())));
         };
     }
 }

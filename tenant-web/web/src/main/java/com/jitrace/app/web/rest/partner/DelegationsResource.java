@@ -30,13 +30,14 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed(Role.SUPPLIER)
 public class DelegationsResource {
     public record DelegationRequest(
+            List<String> acts,
+
             @Schema(description = "The id of an own authorisation that has the act authorise")
             String authorisation,
 
             @Schema(description = "The sub-supplier's party")
             String to,
 
-            List<String> acts,
             List<String> products,
             List<String> regions,
 

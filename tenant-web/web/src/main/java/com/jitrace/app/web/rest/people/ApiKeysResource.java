@@ -33,11 +33,11 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class ApiKeysResource {
     public record ApiKeyRequest(
-            @Schema(description = "1 to 120 characters, to recognise it")
-            String label,
-
             @Schema(type = SchemaType.ARRAY, implementation = Scope.class)
             List<String> scopes,
+
+            @Schema(description = "1 to 120 characters, to recognise it")
+            String label,
 
             @Schema(description = "How long it is valid") @Max(value = KeyRequest.DAYS_MAX, message = "at most {value}")
             int days) {}

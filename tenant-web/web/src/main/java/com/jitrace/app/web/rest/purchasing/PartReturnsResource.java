@@ -81,7 +81,7 @@ public class PartReturnsResource {
             when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
             case ClearingGates.NotCleared not ->
                 Answers.refused(
-                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.goods(), not.code())));
+                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.goods(), not.refusal())));
         };
     }
 

@@ -113,7 +113,8 @@ public class ApprovalsResource {
             return Answers.refused(
                     "HINDERED",
                     "It cannot be done now",
-                    List.of(Answers.Fault.of("", hindered.code(), hindered.argument())));
+                    List.of(Answers.Fault.of(
+                            "", hindered.code(), hindered.arguments().toArray())));
         } else if (decision instanceof TwoPersons.OwnRequest) {
             return RestProblems.response(new Problem(
                     403, "OWN_REQUEST", "Your own request", "Somebody else must decide what you asked for."));
