@@ -124,6 +124,10 @@ public final class DescriptionFilter implements OASFilter {
         if (described.getRequestBody() != null) {
             described.addExtension("x-body-bytes-max", operation.bodyBytesMax());
         }
+        if (operation.method().getReturnType() == void.class) {
+            // SmallRye takes it for a 201, but JAX-RS answers 204
+            described.setResponses(OASFactory.createAPIResponses().addAPIResponse("204", OASFactory.createAPIResponse()));
+        }
         boolean bindsRecord = Stream.of(operation.method().getParameterTypes()).anyMatch(Class::isRecord);
         described
                 .getResponses()
