@@ -12,7 +12,7 @@ import org.hibernate.Session;
 /** Reads brands' applications and moves them, and brands' requests for partners, from state to state; the caller has checked the permission. */
 @ApplicationScoped
 class Applications {
-    private static final int ROWS_MAX = 500;
+    static final int ROWS_MAX = 500;
 
     private final Databases databases;
     private final MailingApplicants applicants;
@@ -24,11 +24,12 @@ class Applications {
     }
 
     /** Open ones first. */
-    List<Application> all() {
+    List<Application> all(int offset) {
         return databases.control(session -> session.createQuery(
-                        "from Application a order by case when a.state = :open then 0 else 1 end, a.createdAt desc",
+                        "from Application a order by case when a.state = :open then 0 else 1 end, a.createdAt desc, a.id",
                         Application.class)
                 .setParameter("open", Application.State.OPEN)
+                .setFirstResult(offset)
                 .setMaxResults(ROWS_MAX)
                 .list());
     }

@@ -13,6 +13,9 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed(Role.OPERATOR)
 public class JudgingApplications {
+    /** Most rows in one list. */
+    public static final int ROWS_MAX = Applications.ROWS_MAX;
+
     private final ValidatingDomains domains;
     private final Applying applying;
     private final Organisations organisations;
@@ -35,7 +38,12 @@ public class JudgingApplications {
 
     /** Applications, open ones first. */
     public List<Application> all() {
-        return applications.all();
+        return all(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    public List<Application> all(int offset) {
+        return applications.all(offset);
     }
 
     /** Open applications, the oldest first. */

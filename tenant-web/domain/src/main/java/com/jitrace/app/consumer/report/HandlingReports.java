@@ -16,7 +16,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class HandlingReports {
     public static final int ANSWER_CHARACTERS_MAX = 1_000;
-    private static final int ROWS_MAX = 200;
+    public static final int ROWS_MAX = 200;
 
     private final Databases databases;
     private final CurrentUser user;
@@ -32,9 +32,17 @@ public class HandlingReports {
     /** The reports, newest first; at most 200. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public List<ProblemReport> all() {
+        return all(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
+    public List<ProblemReport> all(int offset) {
         return databases.of(
                 user.required().organisation(),
-                session -> session.createQuery("from ProblemReport r order by r.reportedAt desc", ProblemReport.class)
+                session -> session.createQuery(
+                                "from ProblemReport r order by r.reportedAt desc, r.id", ProblemReport.class)
+                        .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }

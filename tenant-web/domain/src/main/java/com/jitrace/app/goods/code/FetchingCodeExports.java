@@ -120,8 +120,14 @@ public class FetchingCodeExports {
 
     /** The downloads, newest first. */
     public List<CodeDownload> downloads() {
+        return downloads(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    public List<CodeDownload> downloads(int offset) {
         return unitOfWork.inOwnDatabase(
                 session -> session.createQuery("from CodeDownload d order by d.id desc", CodeDownload.class)
+                        .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)
                         .list());
     }

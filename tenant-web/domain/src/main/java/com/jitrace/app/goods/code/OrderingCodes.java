@@ -77,12 +77,12 @@ public class OrderingCodes {
     /** The brand's orders, newest first, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<CodeBatch> all(int offset) {
-        return ofProduct("", offset);
+        return all("", offset);
     }
 
     /** The same for one product, or for all (""). */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<CodeBatch> ofProduct(String product, int offset) {
+    public List<CodeBatch> all(String product, int offset) {
         return databases.of(
                 user.required().organisation(),
                 session -> session.createQuery(

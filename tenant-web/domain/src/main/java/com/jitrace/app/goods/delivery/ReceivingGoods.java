@@ -24,6 +24,9 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class ReceivingGoods {
+    /** Most rows in one list. */
+    public static final int DISCREPANCIES_MAX = 200;
+
     /**
      * A user's count of a delivery. Each text is a code or link, a unit by its label, or items of a batch counted from 0 ({@code 7F3KQ 4-9}).
      *
@@ -189,9 +192,16 @@ public class ReceivingGoods {
     /** The most recent differences in this organisation's deliveries. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Discrepancy> discrepancies() {
+        return discrepancies(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<Discrepancy> discrepancies(int offset) {
         return unitOfWork.inOwnDatabase(
                 session -> session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
-                        .setMaxResults(200)
+                        .setFirstResult(offset)
+                        .setMaxResults(DISCREPANCIES_MAX)
                         .list());
     }
 }

@@ -24,9 +24,10 @@ public record Holds(Session session) {
     }
 
     /** Every hold in force, newest first. */
-    public List<PartHold> inForce() {
+    public List<PartHold> inForce(int offset) {
         return session.createQuery(
                         "from PartHold h where h.liftedAt = 0 order by h.placedAt desc, h.id", PartHold.class)
+                .setFirstResult(offset)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }

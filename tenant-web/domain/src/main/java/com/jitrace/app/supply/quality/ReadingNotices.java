@@ -18,6 +18,9 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class ReadingNotices {
+    /** Most rows in one list. */
+    public static final int ROWS_MAX = Register.ROWS_MAX;
+
     /**
      * A manufacturer for which the notice is meant.
      *
@@ -44,7 +47,12 @@ public class ReadingNotices {
 
     /** Newest first. */
     public List<QualityNotice> all() {
-        return databases.of(user.required().organisation(), session -> new Register(session).all());
+        return all(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    public List<QualityNotice> all(int offset) {
+        return databases.of(user.required().organisation(), session -> new Register(session).all(offset));
     }
 
     public Optional<View> find(String id) {

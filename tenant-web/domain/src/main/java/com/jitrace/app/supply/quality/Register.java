@@ -12,12 +12,13 @@ import org.hibernate.Session;
 
 /** The quality notices in an organisation's database, in the caller's transaction. */
 record Register(Session session) {
-    private static final int ROWS_MAX = 500;
+    static final int ROWS_MAX = 500;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     /** Newest first. */
-    List<QualityNotice> all() {
+    List<QualityNotice> all(int offset) {
         return session.createQuery("from QualityNotice n order by n.enteredAt desc, n.id", QualityNotice.class)
+                .setFirstResult(offset)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }

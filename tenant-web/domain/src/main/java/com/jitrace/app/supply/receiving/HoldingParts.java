@@ -19,6 +19,9 @@ import org.hibernate.Session;
 /** Holds parts back because of their quality, and lifts holds. */
 @ApplicationScoped
 public class HoldingParts {
+    /** Most rows in one list. */
+    public static final int ROWS_MAX = Holds.ROWS_MAX;
+
     public static final int REASON_CHARACTERS_MAX = 300;
 
     private final Databases databases;
@@ -85,7 +88,13 @@ public class HoldingParts {
     /** The holds in force. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<PartHold> inForce() {
-        return databases.of(user.required().organisation(), session -> new Holds(session).inForce());
+        return inForce(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<PartHold> inForce(int offset) {
+        return databases.of(user.required().organisation(), session -> new Holds(session).inForce(offset));
     }
 
     /** Every hold on this item or on its lot ("" = none), lifted or not. */

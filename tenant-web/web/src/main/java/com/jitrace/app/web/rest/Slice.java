@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,12 @@ public class Slice {
     public <T> List<T> read(int rowsMax, IntFunction<List<T>> from) {
         int rows = rows(limit, rowsMax);
         return from.apply(first()).stream().limit(rows).toList();
+    }
+
+    /** The whole answer for a plain list. */
+    public <T> Response list(int rowsMax, IntFunction<List<T>> from, Function<T, ? extends Record> row) {
+        List<T> some = read(rowsMax, from);
+        return answer(rowsMax, some.stream().map(row).toList(), some.size());
     }
 
     /** @param given how many rows the body has */

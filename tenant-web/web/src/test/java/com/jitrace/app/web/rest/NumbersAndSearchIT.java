@@ -10,6 +10,8 @@ import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +66,26 @@ class NumbersAndSearchIT {
         assertThat(BRAND.user.list("products?gtin=" + older.gtin()))
                 .extracting(row -> row.getString("id"))
                 .containsExactly(product);
+    }
+
+    @Test
+    void holdsAreReadInParts() {
+        TestBrand brand = TestBrand.fresh("Holds in parts");
+        Batch batch = brand.issued(brand.product("Held tea"), 3);
+        List<String> placed = IntStream.range(0, 3)
+                .mapToObj(item -> brand.user
+                        .post("holds", batch.items(item, item).and("reason", "Smell"))
+                        .expect(200)
+                        .object()
+                        .getString("hold"))
+                .toList();
+
+        Reply first = brand.user.get("holds?limit=2");
+        Reply second = brand.user.get(first.header("Link").replaceAll("<(.*)>; rel=\"next\"", "$1"));
+
+        assertThat(first.rows()).hasSize(2);
+        assertThat(Stream.concat(first.rows().stream(), second.rows().stream()).map(row -> row.getString("id")))
+                .containsExactlyInAnyOrderElementsOf(placed);
     }
 
     @ParameterizedTest

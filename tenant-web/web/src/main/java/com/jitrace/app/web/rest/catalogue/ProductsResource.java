@@ -3,7 +3,6 @@ package com.jitrace.app.web.rest.catalogue;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Packs;
-import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.RowProblem;
 import com.jitrace.app.organisation.account.Allowed;
@@ -86,13 +85,12 @@ public class ProductsResource {
             @Parameter(description = "Only the product with this GTIN") @QueryParam("gtin") @Nullable String gtin,
             @BeanParam Slice slice) {
         OrganisationId brand = user.required().organisation();
-        List<Product> some = slice.read(
+        return slice.list(
                 Catalogue.ROWS_MAX,
                 first -> gtin == null
                         ? catalogue.from(brand, first)
-                        : catalogue.withGtin(brand, gtin).stream().skip(first).toList());
-        return slice.answer(
-                Catalogue.ROWS_MAX, some.stream().map(ProductAnswer::of).toList(), some.size());
+                        : catalogue.withGtin(brand, gtin).stream().skip(first).toList(),
+                ProductAnswer::of);
     }
 
     @GET

@@ -107,9 +107,7 @@ public class BatchesResource {
             @Parameter(description = "Only those of the product with this id") @QueryParam("product") @DefaultValue("")
                     String product,
             @BeanParam Slice slice) {
-        List<CodeBatch> some = slice.read(OrderingCodes.ROWS_MAX, offset -> ordering.ofProduct(product, offset));
-        return slice.answer(
-                OrderingCodes.ROWS_MAX, some.stream().map(BatchAnswer::of).toList(), some.size());
+        return slice.list(OrderingCodes.ROWS_MAX, offset -> ordering.all(product, offset), BatchAnswer::of);
     }
 
     @POST

@@ -6,12 +6,14 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.rest.work.JobAnswer;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.POST;
@@ -62,17 +64,19 @@ public class ExportsResource {
     @Path("downloads")
     @NeedsScope(Scope.CODES)
     @Operation(operationId = "listDownloads", summary = "List who fetched which codes")
-    public List<CodeDownload> downloads() {
-        return fetching.downloads().stream()
-                .map(one -> new CodeDownload(
+    @APIResponseSchema(value = CodeDownload[].class, responseCode = "200")
+    public Response downloads(@BeanParam Slice slice) {
+        return slice.list(
+                FetchingCodeExports.ROWS_MAX,
+                fetching::downloads,
+                one -> new CodeDownload(
                         one.ref(),
                         one.fileName(),
                         one.jobId(),
                         one.rowsGiven(),
                         one.sha256(),
                         one.accountName(),
-                        one.at()))
-                .toList();
+                        one.at()));
     }
 
     @POST

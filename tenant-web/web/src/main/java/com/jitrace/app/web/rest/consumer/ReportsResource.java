@@ -8,19 +8,23 @@ import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Consumers' reports to the signed-in organisation. */
 @Path("reports")
@@ -95,11 +99,11 @@ public class ReportsResource {
     @Operation(
             operationId = "listConsumerReports",
             summary = "List consumers' reports",
-            description = "The newest 200.")
-    public List<ConsumerReport> all() {
-        return handling.all().stream()
-                .map(report -> ConsumerReport.of(report, Optional.empty()))
-                .toList();
+            description = "Newest first, 200 in an answer.")
+    @APIResponseSchema(value = ConsumerReport[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(
+                HandlingReports.ROWS_MAX, handling::all, report -> ConsumerReport.of(report, Optional.empty()));
     }
 
     @GET

@@ -126,7 +126,8 @@ public final class DescriptionFilter implements OASFilter {
         }
         if (operation.method().getReturnType() == void.class) {
             // SmallRye takes it for a 201, but JAX-RS answers 204
-            described.setResponses(OASFactory.createAPIResponses().addAPIResponse("204", OASFactory.createAPIResponse()));
+            described.setResponses(
+                    OASFactory.createAPIResponses().addAPIResponse("204", OASFactory.createAPIResponse()));
         }
         boolean bindsRecord = Stream.of(operation.method().getParameterTypes()).anyMatch(Class::isRecord);
         described

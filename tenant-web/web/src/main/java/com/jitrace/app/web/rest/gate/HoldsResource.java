@@ -7,21 +7,24 @@ import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import java.util.List;
+import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Parts that must not be used until the hold is lifted. */
 @Path("holds")
@@ -95,8 +98,9 @@ public class HoldsResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listHolds", summary = "List held parts")
-    public List<HoldAnswer> all() {
-        return holding.inForce().stream().map(HoldAnswer::of).toList();
+    @APIResponseSchema(value = HoldAnswer[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(HoldingParts.ROWS_MAX, holding::inForce, HoldAnswer::of);
     }
 
     @POST

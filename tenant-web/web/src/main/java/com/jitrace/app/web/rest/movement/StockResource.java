@@ -117,10 +117,11 @@ public class StockResource {
     @GET
     @Path("receipts/discrepancies")
     @Operation(operationId = "listDiscrepancies", summary = "List differences found in deliveries")
-    public List<StoredDiscrepancy> discrepancies() {
-        return receiving.discrepancies().stream()
-                .map(one ->
-                        new StoredDiscrepancy(one.kind(), one.subject(), one.items(), one.decided(), one.createdAt()))
-                .toList();
+    @APIResponseSchema(value = StoredDiscrepancy[].class, responseCode = "200")
+    public Response discrepancies(@BeanParam Slice slice) {
+        return slice.list(
+                ReceivingGoods.DISCREPANCIES_MAX,
+                receiving::discrepancies,
+                one -> new StoredDiscrepancy(one.kind(), one.subject(), one.items(), one.decided(), one.createdAt()));
     }
 }

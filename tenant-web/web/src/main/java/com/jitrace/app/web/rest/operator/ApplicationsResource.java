@@ -12,6 +12,7 @@ import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.MailFields;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -21,6 +22,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -29,7 +31,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -209,8 +210,9 @@ public class ApplicationsResource {
     @GET
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "listApplications", summary = "List brands' applications")
-    public List<ApplicationAnswer> all() {
-        return judging.all().stream().map(ApplicationAnswer::of).toList();
+    @APIResponseSchema(value = ApplicationAnswer[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(JudgingApplications.ROWS_MAX, judging::all, ApplicationAnswer::of);
     }
 
     @POST

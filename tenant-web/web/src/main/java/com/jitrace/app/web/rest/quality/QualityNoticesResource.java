@@ -10,9 +10,11 @@ import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.rest.assembly.TraceReach;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -99,8 +101,9 @@ public class QualityNoticesResource {
     @GET
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listQualityNotices", summary = "List quality notices, newest first")
-    public List<QualityNoticeSummary> all() {
-        return reading.all().stream().map(QualityNoticeSummary::of).toList();
+    @APIResponseSchema(value = QualityNoticeSummary[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(ReadingNotices.ROWS_MAX, reading::all, QualityNoticeSummary::of);
     }
 
     @POST
