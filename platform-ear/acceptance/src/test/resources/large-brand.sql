@@ -25,6 +25,6 @@ INSERT INTO rm_event (leaf_index, part, ref, first_index, last_index, act, autho
 SELECT 1000000 + i, 0, ref, k * 20, k * 20 + 19, IF(k < 6, 'receive', 'sell'), custodian, place, 1, at FROM g;
 INSERT INTO rm_holding SELECT ref, custodian, addressee, place, status, product, 20, at, IF(k = 1, at + 172800000, 0), 0 FROM g;
 INSERT INTO rm_sale SELECT at DIV 86400000, ref, custodian, place, product, 20 FROM g WHERE k > 5;
-INSERT INTO check_day SELECT at DIV 86400000, product, place, 1 + i % 9 FROM g;
-INSERT INTO item_check_sum SELECT ref, k * 20, 1 + i % 9 FROM g;
+INSERT INTO check_day (epoch_day, product_id, place, checks) SELECT at DIV 86400000, product, place, 1 + i % 9 FROM g;
+INSERT INTO item_check_sum (ref, item_index, checks) SELECT ref, k * 20, 1 + i % 9 FROM g;
 ANALYZE TABLE product, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum;

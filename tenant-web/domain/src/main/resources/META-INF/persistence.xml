@@ -97,7 +97,6 @@
     <class>com.jitrace.app.consumer.report.ProblemReport</class>
     <class>com.jitrace.app.consumer.report.ReportPhoto</class>
     <class>com.jitrace.app.consumer.report.ReportAnswer</class>
-    <class>com.jitrace.app.consumer.scananalysis.ItemCheck</class>
     <class>com.jitrace.app.supply.gate.ReceivingGate</class>
     <class>com.jitrace.app.supply.gate.GatePart</class>
     <class>com.jitrace.app.supply.receiving.GateCount</class>

@@ -12,10 +12,13 @@ import java.util.stream.Collectors;
 /** The product's texts in one language, from one file for each area and language in {@code texts/}. A key is in one area only. */
 public final class Texts {
     static final List<String> AREAS = List.of(
+            "alerts",
+            "cases",
             "catalogue",
             "codes",
             "console",
             "delivery",
+            "flows",
             "goods",
             "inputs",
             "insight",

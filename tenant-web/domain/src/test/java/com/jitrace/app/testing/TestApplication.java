@@ -1,5 +1,6 @@
 package com.jitrace.app.testing;
 
+import com.jitrace.app.consumer.scananalysis.CountingChecks;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Dispatcher;
 import com.jitrace.app.organisation.job.JobLoop;
@@ -187,11 +188,12 @@ public final class TestApplication {
         throw new IllegalStateException("still moving after " + ROUNDS_MAX + " rounds");
     }
 
-    /** Delivers the events that were published; true if there were any. */
+    /** Writes the counted checks and delivers the events that were published; true if there were any. */
     public boolean deliverEvents() {
         try {
             boolean any = false;
-            while (the(Dispatcher.class).deliverNext(0)) {
+            while (the(CountingChecks.class).writeNext(0)
+                    || the(Dispatcher.class).deliverNext(0)) {
                 any = true;
             }
             return any;

@@ -5,110 +5,107 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Distinguishes checks from repeated page loads. A device is identified by a keyed hash of its address prefix (/24 or /64), user agent and item. The
- * random key stays in memory and is destroyed with all its hashes at the end of the day (UTC). When the memory limit is reached, some hashes are
- * dropped early and their devices may be counted again.
+ * Tells checks from repeated page loads: a check is one device on one day (UTC). A device is a keyed hash of its address prefix (/24 or /64), user
+ * agent and item. The random key stays in memory and is destroyed with all its hashes when the day ends. When the memory limit is reached, some
+ * hashes are dropped early and their devices may be counted again.
  */
 final class Devices {
-    /** Most checks from one address prefix that count for an item within an hour, so that one visitor cannot make a code look copied. */
-    static final int CHECKS_PER_PREFIX_MAX = 4;
+    /** Most checks from one address prefix that count for an item on one day, so that one visitor cannot make a code look copied. */
+    static final int CHECKS_PER_PREFIX_MAX = 2;
 
-    private static final Duration SAME_CHECK = Duration.ofHours(1);
-    private static final long HASHES_MAX = 200_000;
+    /** Pairs of item and prefix; each takes about 170 bytes. */
+    private static final long PREFIXES_MAX = 300_000;
+
     private static final int KEY_BYTES = 32;
     private static final int IPV4_PREFIX_BYTES = 3;
     private static final int IPV6_PREFIX_BYTES = 8;
 
-    /** The change that a visit makes to an item's counts. */
-    sealed interface Addition {}
+    private record Device(long hash, boolean placed) {}
 
-    /** One more check. */
-    record Check(String region) implements Addition {}
+    /** The counted devices of one prefix for one item, and the only region that they can name. */
+    private record Prefix(List<Device> devices, String region) {
+        static final Prefix UNSEEN = new Prefix(List.of(), "");
 
-    /** A check was counted without a region, which is now known. */
-    record Placed(String region) implements Addition {}
-
-    private record Prefix(int checks, String region) {}
-
-    private final Clock clock;
-    private final RandomGenerator random;
-    private final Cache<String, String> devices;
-    private final Cache<String, Prefix> prefixes;
-    private final byte[] key = new byte[KEY_BYTES];
-    private long keyDay = -1;
-
-    Devices(Clock clock, RandomGenerator random) {
-        this.clock = clock;
-        this.random = random;
-        this.devices = cache(clock);
-        this.prefixes = cache(clock);
+        Prefix with(long device, String counted) {
+            return new Prefix(
+                    Stream.concat(
+                                    devices.stream().filter(other -> other.hash() != device),
+                                    Stream.of(new Device(device, !counted.isEmpty())))
+                            .toList(),
+                    region.isEmpty() ? counted : region);
+        }
     }
 
-    private static <V> Cache<String, V> cache(Clock clock) {
-        return Caffeine.newBuilder()
-                .ticker(() -> Duration.ofMillis(clock.millis()).toNanos())
-                .expireAfterWrite(SAME_CHECK)
-                .maximumSize(HASHES_MAX)
-                .build();
+    private final RandomGenerator random;
+    private final Cache<Long, Prefix> prefixes = Caffeine.newBuilder()
+            .maximumSize(PREFIXES_MAX)
+            .executor(Runnable::run)
+            .build();
+    private Mac mac;
+    private long keyDay = Long.MIN_VALUE;
+
+    Devices(RandomGenerator random) {
+        this.random = random;
+        this.mac = withNewKey(random);
     }
 
     /**
-     * The change for this visit; empty when the same device checked the item within the last hour, or when its address prefix reached the limit.
+     * What this visit adds; empty when the device has checked the item on this day, or when its address prefix has reached the limit.
      *
+     * @param epochDay days since 1970, UTC
      * @param region ISO 3166-2, or ""
      */
-    synchronized Optional<Addition> visit(String item, Visit visit, String region) {
-        renewKey();
-        String net = prefix(visit.address());
-        String prefix = hash(net + "\n" + item);
-        String device = hash(net + "\n" + visit.userAgent() + "\n" + item);
-        Prefix known = Optional.ofNullable(prefixes.getIfPresent(prefix)).orElse(new Prefix(0, ""));
-        boolean plausible = known.region().isEmpty() || known.region().equals(region);
-        String counted = plausible ? region : "";
-        Optional<String> before = Optional.ofNullable(devices.getIfPresent(device));
-        if (before.isEmpty() && known.checks() < CHECKS_PER_PREFIX_MAX) {
-            devices.put(device, counted);
-            prefixes.put(prefix, new Prefix(known.checks() + 1, known.region().isEmpty() ? counted : known.region()));
-            return Optional.of(new Check(counted));
-        }
-        if (before.isPresent() && before.get().isEmpty() && !counted.isEmpty()) {
-            devices.put(device, counted);
-            prefixes.put(prefix, new Prefix(known.checks(), counted));
-            return Optional.of(new Placed(counted));
-        }
-        return Optional.empty();
-    }
-
-    private void renewKey() {
-        long day = Duration.ofMillis(clock.millis()).toDays();
-        if (day != keyDay) {
-            random.nextBytes(key);
-            devices.invalidateAll();
+    synchronized Optional<Addition> visit(long epochDay, String item, Visit visit, String region) {
+        if (epochDay > keyDay) {
+            mac = withNewKey(random);
             prefixes.invalidateAll();
-            keyDay = day;
+            keyDay = epochDay;
         }
+        String net = prefix(visit.address()) + "\n" + item;
+        long key = hash(net);
+        long device = hash(net + "\n" + visit.userAgent());
+        Prefix known = Objects.requireNonNullElse(prefixes.getIfPresent(key), Prefix.UNSEEN);
+        String counted = known.region().isEmpty() || known.region().equals(region) ? region : "";
+        Optional<Device> before =
+                known.devices().stream().filter(one -> one.hash() == device).findFirst();
+        boolean isNew = before.isEmpty() && known.devices().size() < CHECKS_PER_PREFIX_MAX;
+        boolean isPlaced = before.filter(one -> !one.placed()).isPresent() && !counted.isEmpty();
+        if (!isNew && !isPlaced) {
+            return Optional.empty();
+        }
+        prefixes.put(key, known.with(device, counted));
+        return Optional.of(isNew ? new Addition.Reader(counted) : new Addition.Placed(counted));
     }
 
-    private String hash(String text) {
+    private static Mac withNewKey(RandomGenerator random) {
+        byte[] key = new byte[KEY_BYTES];
+        random.nextBytes(key);
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, 16);
+            return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private long hash(String text) {
+        return ByteBuffer.wrap(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
     }
 
     private static String prefix(String address) {

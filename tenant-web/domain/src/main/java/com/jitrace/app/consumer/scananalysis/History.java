@@ -1,58 +1,64 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import java.util.List;
-import java.util.function.Predicate;
-import org.hibernate.Session;
+import java.util.stream.Stream;
 
-/** How often an item was checked, by status and region. */
-public record History(List<Tally> tallies) {
+/**
+ * What is known of an item's checks.
+ *
+ * @param regions those that consumers named, at most 50; guessed places are not among them
+ * @param firstMonth of the first check, like 2026-11, or ""
+ * @param markedAt milliseconds since 1970, or 0
+ */
+public record History(
+        int checks,
+        List<String> regions,
+        String firstMonth,
+        SinceSale sinceSale,
+        Score score,
+        Mark mark,
+        long markedAt) {
     /** The history of an item without checks. */
-    public static final History NONE = new History(List.of());
+    public static final History NONE = new History(0, List.of(), "", new SinceSale(0, 0), Score.ZERO, Mark.NONE, 0);
 
-    /**
-     * Checks from one region during one status of the item.
-     *
-     * @param stage status of the item in the record at that time
-     * @param region ISO 3166-2, or "" where none was chosen
-     * @param firstMonth ISO 8601 month of the first one, like 2026-11
-     */
-    public record Tally(String stage, String region, int checks, String firstMonth) {}
+    /** @param saleLeaf the log index of the sale that the checks followed; 0 = none, -1 = whichever sale is the present one */
+    public record SinceSale(long saleLeaf, int checks) {}
 
     public History {
-        tallies = tallies.stream().filter(tally -> tally.checks() > 0).toList();
+        regions = List.copyOf(regions);
     }
 
-    /** Reads the history in a transaction on the brand's database. */
-    public static History of(Session session, String ref, int index) {
-        return new History(session
-                .createQuery("from ItemCheck c where c.id.ref = :ref and c.id.itemIndex = :index", ItemCheck.class)
-                .setParameter("ref", ref)
-                .setParameter("index", index)
-                .list()
-                .stream()
-                .map(ItemCheck::tally)
-                .toList());
+    /** The checks since the sale with this log index; 0 for an item that is not sold. */
+    public int checksSince(long saleLeaf) {
+        boolean same = saleLeaf > 0 && (sinceSale.saleLeaf() == saleLeaf || sinceSale.saleLeaf() < 0);
+        return same ? sinceSale.checks() : 0;
     }
 
-    public int checks() {
-        return checks(tally -> true);
+    /** The history with its points faded to this day. */
+    History on(long epochDay) {
+        return new History(checks, regions, firstMonth, sinceSale, score.on(epochDay), mark, markedAt);
     }
 
-    int checks(Predicate<Tally> which) {
-        return tallies.stream().filter(which).mapToInt(Tally::checks).sum();
+    History plus(Check check, Thresholds thresholds) {
+        int more = check.addition() instanceof Addition.Reader ? 1 : 0;
+        String region = check.namedRegion();
+        boolean known = region.isEmpty() || regions.contains(region) || regions.size() == Score.REGIONS_MAX;
+        long sale = check.item().saleLeaf();
+        return new History(
+                checks + more,
+                known
+                        ? regions
+                        : Stream.concat(regions.stream(), Stream.of(region)).toList(),
+                firstMonth.isEmpty() ? check.month() : firstMonth,
+                more == 0 ? sinceSale : new SinceSale(sale, sale == 0 ? 0 : checksSince(sale) + 1),
+                score.on(check.epochDay()).plus(check.addition(), check.item().isUnreleased(), thresholds),
+                mark,
+                markedAt);
     }
 
-    /** The number of different regions. */
-    public int regions() {
-        return (int) tallies.stream()
-                .map(Tally::region)
-                .filter(region -> !region.isEmpty())
-                .distinct()
-                .count();
-    }
-
-    /** Month of the first check, or "". */
-    public String firstMonth() {
-        return tallies.stream().map(Tally::firstMonth).sorted().findFirst().orElse("");
+    /** Any mark but COPIED lifts a warning, so the score begins anew. */
+    History marked(Mark newMark, long now) {
+        return new History(
+                checks, regions, firstMonth, sinceSale, newMark == Mark.COPIED ? score : Score.ZERO, newMark, now);
     }
 }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param address the client's IP address
  * @param userAgent the User-Agent header, or ""
  * @param person whether a person sees the answer: it is no link preview, prefetch, HEAD request, crawler or program
+ * @param guessedRegion the ISO 3166-2 region that the address suggests, or ""
  */
-public record Visit(String address, String userAgent, boolean person) {
+public record Visit(String address, String userAgent, boolean person, String guessedRegion) {
     private static final int USER_AGENT_CHARACTERS_MAX = 500;
     private static final Pattern BROWSER = Pattern.compile("(Mozilla|Opera)/.*");
 
@@ -21,6 +22,14 @@ public record Visit(String address, String userAgent, boolean person) {
     private static final Pattern MACHINE = Pattern.compile(
             "(?<!cu)bot\\b|(?<!cu)bot/|crawl|spider|slurp|preview|prerender|headless|lighthouse|facebookexternalhit|whatsapp/|skypeuri"
                     + "|embedly|vkshare|bitlybot|monitor|pingdom|mediapartners|google-|apis-google");
+
+    public Visit(String address, String userAgent, boolean person) {
+        this(address, userAgent, person, "");
+    }
+
+    public Visit withGuess(String region) {
+        return new Visit(address, userAgent, person, region);
+    }
 
     /** @param header looks up a request header; null when it was not sent */
     public static Visit of(String method, String address, UnaryOperator<@Nullable String> header) {

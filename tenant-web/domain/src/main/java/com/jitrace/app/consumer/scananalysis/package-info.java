@@ -1,8 +1,8 @@
 /**
- * Counts how often and from which regions a code was checked, and estimates whether it was copied; stores no names, addresses or places finer than a
- * region.
+ * Counts how often and from which regions a code was checked, and scores whether it is on more than one item; stores no names, addresses or
+ * places finer than a region.
  *
- * <p>visit → <b>scananalysis</b> → verification
+ * <p>visit → <b>scananalysis</b> → verification, alerts
  */
 @NullMarked
 package com.jitrace.app.consumer.scananalysis;

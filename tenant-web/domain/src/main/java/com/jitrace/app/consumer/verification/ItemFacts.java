@@ -1,9 +1,12 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
-import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Owner;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.Optional;
  * @param lot its label, or ""
  * @param retired whether every licence of the brand has ended
  * @param inside the parts that the brand shows to everyone
- * @param sellers valid authorisations to sell the product
+ * @param way who has the item and where it may be offered
  * @param history how often and from where the code was checked
  */
 record ItemFacts(
@@ -28,7 +31,7 @@ record ItemFacts(
         List<ShownPart> inside,
         Optional<Verdict.Sale> sale,
         Optional<Verdict.Recall> recall,
-        List<CertifiedAuthorisation> sellers,
+        ItemWay way,
         History history,
         Verdict.Record record) {
     String status() {
@@ -50,29 +53,33 @@ record ItemFacts(
 
     /** Region of the sale or, before a sale, of the last entry with a region; or "". */
     String lastRegion() {
-        return sale.map(Verdict.Sale::region)
-                .orElseGet(() -> journey.stream()
-                        .map(step -> step.event().region())
-                        .filter(region -> !region.isEmpty())
-                        .reduce("", (earlier, later) -> later));
-    }
-
-    /** Whether a seller is authorised for this region, or the brand names a vendor there in the product data. */
-    boolean isMarket(String region) {
-        return sellers.stream().anyMatch(auth -> auth.coversRegion(region))
-                || vendors().stream().anyMatch(vendor -> vendor.region().equals(region));
+        return sale.map(Verdict.Sale::region).orElse(way.lastRegion());
     }
 
     /** Whether the record has any place for the item. */
     boolean saysWhere() {
-        return !lastRegion().isEmpty() || !sellers.isEmpty() || !vendors().isEmpty();
+        return !lastRegion().isEmpty() || !way.territory().isEmpty();
     }
 
-    private List<ProductData.Vendor> vendors() {
-        return sheet.map(ProductData::vendors).orElse(List.of());
+    /** The log index of the entry by which the item became sold; 0 when it is not sold. */
+    long saleLeaf() {
+        return !status().equals(ItemState.SOLD)
+                ? 0
+                : journey.stream()
+                        .map(Verdict.Step::event)
+                        .filter(event -> !event.prior().status().equals(ItemState.SOLD))
+                        .mapToLong(ItemEvent::leafIndex)
+                        .max()
+                        .orElse(0);
+    }
+
+    CheckedItem checked(IssuedItem item) {
+        return new CheckedItem(
+                item.brand(), item.ref(), item.index(), item.productId(), lot, status(), saleLeaf(), way);
     }
 
     Verdict.Standing standing() {
-        return new Verdict.Standing(status(), lot, history.checks(), history.regions(), history.firstMonth());
+        return new Verdict.Standing(
+                status(), lot, history.checks(), history.regions().size(), history.firstMonth());
     }
 }

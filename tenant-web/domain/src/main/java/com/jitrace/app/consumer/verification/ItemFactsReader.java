@@ -1,9 +1,10 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.delivery.MissingGoods;
 import com.jitrace.app.supply.assembly.ShownParts;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.Cursor;
@@ -58,10 +59,14 @@ public class ItemFactsReader {
                         .orElse(List.of()),
                 history.sale(session, journey, state.status()),
                 history.recall(session, item, product, state),
-                inForce.authorisations().stream()
-                        .filter(auth -> auth.allows("sell", cursor.blockTime()) && auth.covers(item.productId()))
-                        .toList(),
-                History.of(session, item.ref(), item.index()),
+                new Territories(
+                                brandParty,
+                                item.productId(),
+                                product.map(Product::sheet),
+                                inForce.authorisations(),
+                                cursor.blockTime())
+                        .wayOf(state, journey, new MissingGoods(session).contains(item.ref(), item.index(), state)),
+                new Histories(session).of(item.ref(), item.index(), now),
                 freshness.of(session, item, state, cursor, now));
     }
 

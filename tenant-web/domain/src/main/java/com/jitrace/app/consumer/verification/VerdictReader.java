@@ -55,7 +55,10 @@ class VerdictReader {
                         .filter(item -> asked.gtin().isEmpty()
                                 || asked.gtin().get().equals(item.gtin().value()))
                         .map(item -> known(session, item, brandParty, asked)));
-        return known.map(found -> new ProvableVerdict(verdict(found, brand, asked.region()), found.ground()));
+        return known.map(found -> new ProvableVerdict(
+                verdict(found, brand, asked.region()),
+                found.ground(),
+                Optional.of(found.facts().checked(found.item()))));
     }
 
     private Known known(Session session, IssuedItem item, String brandParty, Asked asked) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.Suspicion;
+import com.jitrace.app.consumer.scananalysis.Level;
+import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
@@ -89,7 +90,7 @@ record VerdictRules(State state, List<Reason> reasons) {
         return new Reason(Question.STATUS, Answer.FITS, "status.released", "");
     }
 
-    /** The place fits where the item was last recorded or sold and, before a sale, wherever a seller is authorised. */
+    /** The place fits where the item was last recorded or sold and, before a sale, in the territory of its holder. */
     private static Reason place(ItemFacts facts, Optional<String> region) {
         String last = facts.lastRegion();
         if (facts.owner().isPresent()) {
@@ -101,7 +102,7 @@ record VerdictRules(State state, List<Reason> reasons) {
         if (region.get().equals(last)) {
             return new Reason(Question.PLACE, Answer.FITS, "place.fits", last);
         }
-        if (facts.sale().isEmpty() && facts.isMarket(region.get())) {
+        if (facts.sale().isEmpty() && facts.way().covers(region.get())) {
             return new Reason(Question.PLACE, Answer.FITS, "place.market", region.get());
         }
         if (!facts.saysWhere()) {
@@ -114,21 +115,10 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     /** The answer depends only on earlier checks and is the same for every consumer; it does not tell when they were made. */
     private static Reason history(ItemFacts facts) {
-        String last = facts.lastRegion();
-        Suspicion suspicion = Suspicion.of(
-                facts.history(),
-                // without any recorded place, every region is accepted
-                region -> !facts.saysWhere() || facts.isMarket(region) || region.equals(last),
-                facts.sale().map(Verdict.Sale::region).orElse(""));
-        if (suspicion.inDoubt()) {
-            return new Reason(
-                    Question.HISTORY,
-                    Answer.DIFFERS,
-                    "history." + suspicion.signs().get(0).id(),
-                    String.valueOf(suspicion.score()));
-        }
-        return suspicion.signs().isEmpty()
-                ? new Reason(Question.HISTORY, Answer.FITS, "history.quiet", "")
-                : new Reason(Question.HISTORY, Answer.FITS, "history.few", String.valueOf(suspicion.score()));
+        Score score = facts.history().score();
+        return score.level() == Level.AMBER || score.level() == Level.RED
+                ? new Reason(
+                        Question.HISTORY, Answer.DIFFERS, "history.repeated", String.valueOf(Math.round(score.total())))
+                : new Reason(Question.HISTORY, Answer.FITS, "history.quiet", "");
     }
 }

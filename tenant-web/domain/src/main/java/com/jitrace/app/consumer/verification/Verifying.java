@@ -43,16 +43,7 @@ public class Verifying {
     }
 
     private ProvableVerdict counted(ProvableVerdict answer, Optional<String> region, Visit visit) {
-        Verdict verdict = answer.verdict();
-        verdict.item()
-                .ifPresent(item -> counting.count(
-                        new CountingChecks.Checked(
-                                item.brand(),
-                                item.ref(),
-                                item.index(),
-                                verdict.standing().status()),
-                        visit,
-                        region.orElse("")));
+        answer.checked().ifPresent(item -> counting.count(item, visit, region.orElse("")));
         return answer;
     }
 
@@ -98,6 +89,6 @@ public class Verifying {
                 "",
                 Verdict.Standing.NONE,
                 new Verdict.Record(0, 0, now, List.of()));
-        return new ProvableVerdict(verdict, Optional.empty());
+        return new ProvableVerdict(verdict, Optional.empty(), Optional.empty());
     }
 }

@@ -32,6 +32,7 @@ public class FollowingChanges {
               (SELECT MAX(id) FROM notice),
               (SELECT COUNT(*) FROM problem_report WHERE status = 'NEW'),
               (SELECT MAX(changed_at) FROM delivery_report),
+              (SELECT MAX(changed_at) FROM alert),
               (SELECT MAX(answered_at) FROM recall_answer),
               (SELECT SUM(checks) FROM check_day WHERE epoch_day = ?))""";
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.numbers;
 
+import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.KnownNames;
@@ -98,7 +99,8 @@ public class SummingUp {
 
     /** The checks of an item; none unless it is the signed-in brand's. */
     public History checksOf(String ref, int index) {
-        return databases.of(user.required().organisation(), session -> History.of(session, ref, index));
+        return databases.of(
+                user.required().organisation(), session -> new Histories(session).of(ref, index, clock.millis()));
     }
 
     private Sql goods(String key, Cut cut) {

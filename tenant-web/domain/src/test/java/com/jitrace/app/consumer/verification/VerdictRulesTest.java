@@ -2,7 +2,11 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.scananalysis.Cause;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.Level;
+import com.jitrace.app.consumer.scananalysis.Mark;
+import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -19,9 +23,14 @@ import org.junit.jupiter.api.Test;
 class VerdictRulesTest {
     private static final Verdict.Recall RECALL = new Verdict.Recall("batch", "7F3KQ", "glass", "bring it back");
     private static final Verdict.Sale SALE = new Verdict.Sale("2026-11-23", "Hamburg", "DE-HH");
-    private static final History WORN = new History(List.of(
-            new History.Tally(ItemState.RELEASED, "DE-HH", 3, "2026-10"),
-            new History.Tally(ItemState.RELEASED, "DE-BE", 3, "2026-10")));
+    private static final History WORN = new History(
+            12,
+            List.of("DE-HH", "DE-BE"),
+            "2026-10",
+            History.NONE.sinceSale(),
+            new Score(Map.of(Cause.READER, 60.0), Score.ZERO.day(), List.of(), 2, 0, Level.AMBER),
+            Mark.NONE,
+            0);
     private static final long NOW = 1_790_000_000_000L;
 
     private String status = ItemState.RELEASED;
@@ -136,17 +145,6 @@ class VerdictRulesTest {
     }
 
     @Test
-    void aFewUnusualChecksAreSaidAndDoNotChangeTheAnswer() {
-        history = new History(List.of(new History.Tally(ItemState.ISSUED, "", 5, "2026-10")));
-        VerdictRules judgement = judge("FR-GES");
-        assertThat(judgement.state()).isEqualTo(State.MATCH);
-        assertThat(judgement.reasons()).anySatisfy(reason -> {
-            assertThat(reason.question()).isEqualTo(Question.HISTORY);
-            assertThat(reason.detail()).isEqualTo("history.few");
-        });
-    }
-
-    @Test
     void afterTenMinutesWithoutABlockNothingIsGreen() {
         age = Verdict.Record.STALE_MILLIS - 1;
         assertThat(judge("FR-GES").state()).isEqualTo(State.MATCH);
@@ -191,8 +189,18 @@ class VerdictRulesTest {
     private VerdictRules judge(String region) {
         ItemState state = ItemState.UNTOLD.withStatus(status);
         Verdict.Record record = new Verdict.Record(1, NOW - age, NOW, List.of());
-        ItemFacts facts =
-                new ItemFacts(state, "", retired, sheet, journey, inside, sale, recall, sellers, history, record);
+        ItemFacts facts = new ItemFacts(
+                state,
+                "",
+                retired,
+                sheet,
+                journey,
+                inside,
+                sale,
+                recall,
+                new Territories("brand", "product", sheet, sellers, NOW).wayOf(state, journey, false),
+                history,
+                record);
         return VerdictRules.of(facts, Optional.of(region).filter(r -> !r.isEmpty()));
     }
 

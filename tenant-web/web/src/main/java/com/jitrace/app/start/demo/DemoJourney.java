@@ -1,6 +1,8 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.consumer.scananalysis.CountingChecks;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
@@ -81,7 +83,7 @@ public class DemoJourney {
     private CancellingCodes cancelling;
 
     @Inject
-    private CountingChecks counting;
+    private StoringChecks checks;
 
     @Inject
     private Pictures pictures;
@@ -157,7 +159,19 @@ public class DemoJourney {
             move(cast.distributor(), movements.record(new SellGoods(new Selection.Range(ref, 0, 9), HAMBURG)), done);
             return true;
         });
-        DemoCrowd.check(counting, new CountingChecks.Checked(cast.brand(), ref, REPEATED, ItemState.RELEASED));
+        checks.store(
+                cast.brand(),
+                DemoCrowd.checks(
+                        new CheckedItem(
+                                cast.brand(),
+                                ref,
+                                REPEATED,
+                                products.get(0).id(),
+                                "",
+                                ItemState.RELEASED,
+                                0,
+                                ItemWay.UNKNOWN),
+                        Duration.ofMillis(clock.millis()).toDays()));
         list(demo, exports.lines(ref, persons, done), exports.lines(recalled, persons, done));
     }
 

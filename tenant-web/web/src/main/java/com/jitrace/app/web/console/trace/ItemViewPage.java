@@ -195,7 +195,10 @@ public class ItemViewPage {
         return located()
                 .map(one -> sums.checksOf(one.ref(), one.span().first()))
                 .filter(history -> history.checks() > 0)
-                .map(history -> shell.say("why.history.repeated", history.checks(), history.regions()))
+                .map(history -> shell.say(
+                        "why.history.repeated",
+                        history.checks(),
+                        history.regions().size()))
                 .orElse("");
     }
 

@@ -1,0 +1,82 @@
+package com.jitrace.app.channel.alert;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Texts;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** An alert in one language, for pages, mail, documents and JSON. */
+public record AlertWording(Alert alert, Texts text) {
+    private static final int NAMED_PLACES_MAX = 3;
+
+    /** A few words for the kind. */
+    public String title() {
+        return text.say(key("title"));
+    }
+
+    /** What happened, with the figures, the partner and the places. */
+    public String sentence() {
+        Finding.Extent extent = alert.finding().extent();
+        return text.say(
+                key("what"),
+                extent.items(),
+                extent.times(),
+                partner(),
+                places(),
+                extent.places().size());
+    }
+
+    /** What to do first. */
+    public String nextStep() {
+        return text.say(key("next"), partner());
+    }
+
+    public List<String> reasons() {
+        return alert.finding().reasons().stream()
+                .map(reason -> text.say("alert.reason." + reason.id(), argument(reason.argument())))
+                .toList();
+    }
+
+    /** The product with its lot, or "". */
+    public String goods() {
+        String lot = alert.finding().goods().lot();
+        return lot.isEmpty() ? alert.productName() : text.say("alert.lot", alert.productName(), lot);
+    }
+
+    /** The partner's name, or words for the brand itself. */
+    public String partner() {
+        return alert.partnerName().isEmpty() ? text.say("alert.no-partner") : alert.partnerName();
+    }
+
+    /** The first places by name, or "". */
+    public String places() {
+        List<String> all = alert.finding().extent().places();
+        String named = all.stream()
+                .limit(NAMED_PLACES_MAX)
+                .map(region -> Regions.name(region, text.language()))
+                .collect(Collectors.joining(text.say("alert.place-separator")));
+        return all.size() > NAMED_PLACES_MAX
+                ? text.say("alert.more-places", named, all.size() - NAMED_PLACES_MAX)
+                : named;
+    }
+
+    public String strength() {
+        return text.say("alert.strength." + alert.finding().strength());
+    }
+
+    /** The decision, or "" while the alert is open. */
+    public String decision() {
+        return alert.isOpen() ? "" : text.say("alert.decision." + alert.decision());
+    }
+
+    private Object argument(String argument) {
+        if (argument.matches("\\d{1,18}")) {
+            return Long.parseLong(argument);
+        }
+        return Regions.known(argument) ? Regions.name(argument, text.language()) : argument;
+    }
+
+    private String key(String part) {
+        return "alert." + alert.finding().kind() + "." + part;
+    }
+}

@@ -1,0 +1,121 @@
+package com.jitrace.app.channel.alert;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** A brand's stored alerts, in the caller's transaction on its database. */
+public record Alerts(Session session) {
+    public Optional<Alert> find(long id) {
+        return where(Sql.of("a.id = ?", id)).stream().findFirst();
+    }
+
+    /** The same, and keeps others from changing it until the transaction ends. */
+    public Optional<Alert> lock(long id) {
+        return Sql.of("SELECT id FROM alert WHERE id = ? FOR UPDATE", id)
+                        .texts(session)
+                        .isEmpty()
+                ? Optional.empty()
+                : find(id);
+    }
+
+    /** The open alert of this subject, or else the last one that was decided. */
+    public Optional<Alert> latest(AlertKind kind, String subject) {
+        return where(Sql.of("a.kind = ? AND a.subject = ? ORDER BY a.id DESC LIMIT 1", kind.name(), subject)).stream()
+                .findFirst();
+    }
+
+    /** The alerts about one item, newest first. */
+    public List<Alert> ofItem(String ref, int index) {
+        return where(Sql.of("a.ref = ? AND a.item_index = ? ORDER BY a.id DESC", ref, index));
+    }
+
+    /** @param account or "" for nobody */
+    public void assign(long id, String account, long now) {
+        Sql.of("UPDATE alert SET assignee = ?, changed_at = ? WHERE id = ?", account, now, id)
+                .execute(session);
+    }
+
+    /** Closes an open alert. The decision is ASCII of at most 20 characters, and names the text {@code alert.decision.<decision>}. */
+    public void decide(long id, String decision, long now) {
+        Sql.of(
+                        "UPDATE alert SET decision = ?, closed_as = id, changed_at = ? WHERE id = ? AND closed_as = 0",
+                        decision,
+                        now,
+                        id)
+                .execute(session);
+    }
+
+    /** Opens an alert, or replaces the finding of the open one. */
+    void store(Finding finding, long now) {
+        Finding.Goods goods = finding.goods();
+        Sql figures = Sql.of(
+                "strength = ?, partner = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, reasons = ?,"
+                        + " changed_at = ?",
+                finding.strength().rank(),
+                finding.partner(),
+                goods.productId(),
+                goods.lot(),
+                goods.ref(),
+                goods.index(),
+                finding.extent().items(),
+                finding.extent().times(),
+                String.join(" ", finding.extent().places()),
+                finding.reasons().stream()
+                        .map(reason -> reason.id() + "=" + reason.argument())
+                        .collect(Collectors.joining(" ")),
+                now);
+        Sql.of(
+                        "INSERT INTO alert SET kind = ?, subject = ?, opened_at = ?, ? ON DUPLICATE KEY UPDATE ?",
+                        finding.kind().name(),
+                        finding.subject(),
+                        now,
+                        figures,
+                        figures)
+                .execute(session);
+    }
+
+    /** @param condition on the alert {@code a}, its {@code product} and its {@code partner}, with order and limit */
+    List<Alert> where(Sql condition) {
+        return Sql.of(
+                        "SELECT a.*, COALESCE(partner.name, '') AS partner_name, COALESCE(product.name, '') AS product_name FROM alert a"
+                                + " LEFT JOIN partner ON partner.party_id = a.partner LEFT JOIN product ON product.id = a.product_id WHERE ?",
+                        condition)
+                .list(session, Alerts::alert);
+    }
+
+    private static Alert alert(ResultSet row) throws SQLException {
+        Finding finding = new Finding(
+                AlertKind.valueOf(row.getString("kind")),
+                row.getString("subject"),
+                Strength.ofRank(row.getInt("strength")),
+                row.getString("partner"),
+                new Finding.Goods(
+                        row.getString("product_id"),
+                        row.getString("lot"),
+                        row.getString("ref"),
+                        row.getInt("item_index")),
+                new Finding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("places"))),
+                words(row.getString("reasons")).stream()
+                        .map(reason -> reason.split("=", 2))
+                        .map(pair -> new Finding.Reason(pair[0], pair[1]))
+                        .toList());
+        return new Alert(
+                row.getLong("id"),
+                finding,
+                row.getString("partner_name"),
+                row.getString("product_name"),
+                row.getLong("opened_at"),
+                row.getLong("changed_at"),
+                row.getString("assignee"),
+                row.getString("decision"));
+    }
+
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+}

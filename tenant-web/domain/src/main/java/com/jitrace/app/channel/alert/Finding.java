@@ -1,0 +1,59 @@
+package com.jitrace.app.channel.alert;
+
+import java.util.List;
+
+/**
+ * All that is known at present about one subject; a later finding replaces it.
+ *
+ * @param subject tells it from others of its kind; at most 160 characters
+ * @param partner the party that the brand can ask, or ""
+ * @param reasons in the order in which they are shown
+ */
+public record Finding(
+        AlertKind kind,
+        String subject,
+        Strength strength,
+        String partner,
+        Goods goods,
+        Extent extent,
+        List<Reason> reasons) {
+    public static final int PLACES_MAX = 50;
+
+    /**
+     * The goods concerned; texts are "" where they are not known or not all the same.
+     *
+     * @param lot its label
+     * @param ref the batch of codes
+     * @param index the one item, or -1
+     */
+    public record Goods(String productId, String lot, String ref, int index) {
+        public boolean isOneItem() {
+            return index >= 0;
+        }
+    }
+
+    /**
+     * @param times how often it happened: checks, attempts or reports
+     * @param places ISO 3166-2 regions, the most frequent first
+     */
+    public record Extent(int items, int times, List<String> places) {
+        public Extent {
+            places = places.stream().limit(PLACES_MAX).toList();
+        }
+    }
+
+    /**
+     * One sign; the key of its text is {@code alert.reason.<id>}.
+     *
+     * @param argument a number, an ISO 3166-2 region, or ""; ASCII without spaces
+     */
+    public record Reason(String id, String argument) {
+        public Reason(String id, long number) {
+            this(id, String.valueOf(number));
+        }
+    }
+
+    public Finding {
+        reasons = List.copyOf(reasons);
+    }
+}

@@ -1,0 +1,23 @@
+package com.jitrace.app.channel.alert;
+
+/** How much speaks for an alert, in ascending order. Only strong alerts are mailed. */
+public enum Strength {
+    WEAK(0),
+    MEDIUM(1),
+    STRONG(2);
+
+    private final int rank;
+
+    Strength(int rank) {
+        this.rank = rank;
+    }
+
+    /** The stored value, by which lists are sorted. */
+    int rank() {
+        return rank;
+    }
+
+    static Strength ofRank(int rank) {
+        return values()[rank];
+    }
+}

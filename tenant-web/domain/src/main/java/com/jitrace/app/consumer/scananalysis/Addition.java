@@ -1,0 +1,17 @@
+package com.jitrace.app.consumer.scananalysis;
+
+/** What a visit adds to an item's counts. Regions are those that the consumer named, in ISO 3166-2. */
+public sealed interface Addition {
+    /** One more check, with a region or "". */
+    record Reader(String region) implements Addition {}
+
+    /** A check that was counted without a region has got one. */
+    record Placed(String region) implements Addition {}
+
+    /** A hidden code was typed that speaks for a copy. */
+    enum HiddenCode implements Addition {
+        /** It is right, but the item has an owner. */
+        SECOND_CLAIM,
+        WRONG
+    }
+}

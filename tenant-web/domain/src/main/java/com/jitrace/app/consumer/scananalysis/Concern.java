@@ -1,0 +1,15 @@
+package com.jitrace.app.consumer.scananalysis;
+
+/** What does not fit about a check of an unsold item. */
+public enum Concern {
+    NONE,
+    /** The place is neither where the item was last recorded nor in the territory of the partner that has it. */
+    OUTSIDE,
+    /** A receiver has reported the item missing. */
+    MISSING,
+    NOT_RELEASED,
+    /** The code is cancelled, or the item was destroyed or written off. */
+    CANCELLED,
+    /** The item is with a partner whose authorisations have all ended. */
+    ENDED_PARTNER
+}

@@ -1,0 +1,17 @@
+package com.jitrace.app.consumer.scananalysis;
+
+/** What the brand has said about a code's checks. */
+public enum Mark {
+    NONE,
+    /** The code is on more than one item. */
+    COPIED,
+    /** The code is on a photo, a sample or a display piece, so its checks prove nothing. */
+    SHOWN_IN_PUBLIC,
+    /** The checks so far have an honest cause. The score begins anew. */
+    EXPLAINED;
+
+    /** Whether further checks can tell the brand anything new. */
+    boolean isWatched() {
+        return this == NONE || this == EXPLAINED;
+    }
+}
