@@ -27,6 +27,9 @@ final class Probes {
             Map.entry(
                     "/api/v1/partners/invitations",
                     "names a new partner, or one by the reference that it gave away itself"),
+            Map.entry("/api/v1/alerts/{id}", "numbered from 1 in each brand's own database"),
+            Map.entry("/api/v1/thresholds", "names nothing"),
+            Map.entry("/api/v1/thresholds/dry-runs", "names nothing"),
             Map.entry("/api/v1/pictures", "takes a picture in"),
             Map.entry("/api/v1/media", "takes a file in"),
             Map.entry("/api/v1/partfiles", "takes a file in"),

@@ -33,8 +33,11 @@ public record AlertWording(Alert alert, Texts text) {
 
     public List<String> reasons() {
         return alert.finding().reasons().stream()
-                .map(reason -> text.say("alert.reason." + reason.id(), argument(reason.argument())))
-                .toList();
+                .map(this::reason).toList();
+    }
+
+    public String reason(Finding.Reason reason) {
+        return text.say("alert.reason." + reason.id(), argument(reason.argument()));
     }
 
     /** The product with its lot, or "". */

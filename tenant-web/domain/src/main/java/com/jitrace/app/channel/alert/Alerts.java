@@ -1,5 +1,9 @@
 package com.jitrace.app.channel.alert;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -66,7 +70,7 @@ public record Alerts(Session session) {
                 finding.extent().times(),
                 String.join(" ", finding.extent().places()),
                 finding.reasons().stream()
-                        .map(reason -> reason.id() + "=" + reason.argument())
+                        .map(reason -> reason.id() + "=" + URLEncoder.encode(reason.argument(), StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")),
                 now);
         Sql.of(
@@ -102,7 +106,7 @@ public record Alerts(Session session) {
                 new Finding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("places"))),
                 words(row.getString("reasons")).stream()
                         .map(reason -> reason.split("=", 2))
-                        .map(pair -> new Finding.Reason(pair[0], pair[1]))
+                        .map(pair -> new Finding.Reason(pair[0], URLDecoder.decode(pair[1], StandardCharsets.UTF_8)))
                         .toList());
         return new Alert(
                 row.getLong("id"),

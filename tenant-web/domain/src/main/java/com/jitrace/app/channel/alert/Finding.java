@@ -45,7 +45,7 @@ public record Finding(
     /**
      * One sign; the key of its text is {@code alert.reason.<id>}.
      *
-     * @param argument a number, an ISO 3166-2 region, or ""; ASCII without spaces
+     * @param argument a number, an ISO 3166-2 region, a name, or ""
      */
     public record Reason(String id, String argument) {
         public Reason(String id, long number) {

@@ -1,5 +1,11 @@
 package com.jitrace.app.channel.alert;
 
+import java.util.stream.Collectors;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import com.jitrace.app.organisation.tenancy.Sql;
+
 import com.jitrace.app.organisation.event.Events;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -10,6 +16,9 @@ import org.hibernate.Session;
 /** Turns findings into alerts, in the caller's transaction on the brand's database. The same finding twice changes nothing. */
 @ApplicationScoped
 public class RaisingAlerts {
+    private static final Duration FADED_AFTER = Duration.ofDays(60);
+    private static final int ENDED_AT_ONCE_MAX = 500;
+
     private final Events events;
     private final Clock clock;
 
@@ -46,6 +55,28 @@ public class RaisingAlerts {
     public void end(Session session, AlertKind kind, String subject) {
         Alerts alerts = new Alerts(session);
         alerts.latest(kind, subject).ifPresent(alert -> alerts.decide(alert.id(), Alert.ENDED, clock.millis()));
+    }
+
+    /** Raises these findings, which are all of their kind that hold now, and ends the other open alerts of the kind. */
+    public void replace(Session session, AlertKind kind, List<Finding> findings) {
+        Set<String> subjects = findings.stream().map(Finding::subject).collect(Collectors.toSet());
+        findings.forEach(finding -> raise(session, finding));
+        Sql.of("SELECT subject FROM alert WHERE kind = ? AND closed_as = 0", kind.name()).texts(session).stream()
+                .filter(subject -> !subjects.contains(subject))
+                .forEach(subject -> end(session, kind, subject));
+    }
+
+    /** Ends the weak alerts about single codes that nobody works on and that have had no check for two months. */
+    public void endFaded(Session session) {
+        long now = clock.millis();
+        Sql.of(
+                        "SELECT id FROM alert WHERE closed_as = 0 AND strength = ? AND changed_at < ? AND kind IN (?) AND assignee = '' LIMIT ?",
+                        Strength.WEAK.rank(),
+                        now - FADED_AFTER.toMillis(),
+                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                        ENDED_AT_ONCE_MAX)
+                .list(session, row -> row.getLong(1))
+                .forEach(id -> new Alerts(session).decide(id, Alert.ENDED, now));
     }
 
     private static boolean isNews(Alert before, Finding finding) {

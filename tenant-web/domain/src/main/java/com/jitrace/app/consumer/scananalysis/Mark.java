@@ -11,7 +11,7 @@ public enum Mark {
     EXPLAINED;
 
     /** Whether further checks can tell the brand anything new. */
-    boolean isWatched() {
+    public boolean isWatched() {
         return this == NONE || this == EXPLAINED;
     }
 }

@@ -23,7 +23,11 @@ public record Thresholds(int alertPoints, int amberPoints, boolean redByHand, in
 
     public static final int RED_POINTS = 200;
     public static final int DIVERTED_ITEMS_MAX = 1_000;
-    public static final Thresholds DEFAULT = new Thresholds(35, AMBER_POINTS_MIN, false, 4, 20);
+
+    /** A share must be passed by a margin, which a higher one would leave no room for. */
+    public static final int DIVERTED_PERCENT_MAX = 80;
+
+    public static final Thresholds DEFAULT = new Thresholds(35, AMBER_POINTS_MIN, false, 3, 20);
 
     /** The names of the components whose values are out of range. */
     public List<String> faults() {
@@ -31,7 +35,7 @@ public record Thresholds(int alertPoints, int amberPoints, boolean redByHand, in
                         Map.entry("alertPoints", ALERT_POINTS_MIN <= alertPoints && alertPoints <= amberPoints),
                         Map.entry("amberPoints", AMBER_POINTS_MIN <= amberPoints && amberPoints <= RED_POINTS),
                         Map.entry("divertedItems", 1 <= divertedItems && divertedItems <= DIVERTED_ITEMS_MAX),
-                        Map.entry("divertedPercent", 1 <= divertedPercent && divertedPercent <= 100))
+                        Map.entry("divertedPercent", 1 <= divertedPercent && divertedPercent <= DIVERTED_PERCENT_MAX))
                 .filter(inRange -> !inRange.getValue())
                 .map(Map.Entry::getKey)
                 .toList();

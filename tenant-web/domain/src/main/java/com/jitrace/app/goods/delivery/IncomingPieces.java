@@ -1,5 +1,9 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.goods.custody.NotingAttempts;
+import java.util.Optional;
+import com.jitrace.app.goods.recording.PlaceInput;
+
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,12 +24,23 @@ class IncomingPieces {
     private final Databases databases;
     private final Organisations organisations;
     private final ReadModel model;
+    private final NotingAttempts attempts;
 
     @Inject
-    IncomingPieces(Databases databases, Organisations organisations, ReadModel model) {
+    IncomingPieces(Databases databases, Organisations organisations, ReadModel model, NotingAttempts attempts) {
         this.databases = databases;
         this.organisations = organisations;
         this.model = model;
+        this.attempts = attempts;
+    }
+
+    /** Lets the brands hear of scanned goods that were not on their way here. */
+    void noteUnexpected(OrganisationId self, DeliveryComparison comparison, Optional<PlaceInput> where) {
+        List<String> unknown = comparison.differences().stream()
+                .filter(difference -> difference.kind() == DeliveryComparison.Kind.UNKNOWN)
+                .map(DeliveryComparison.Difference::subject)
+                .toList();
+        attempts.note(self, "receive", where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
     }
 
     List<Arrival.Coming> of(OrganisationId self) {

@@ -85,7 +85,9 @@ public class ReceivingGoods {
         OrganisationId self = unitOfWork.user().organisation();
         List<DeliveryComparison.Scan> sound = scans.read(self, there);
         List<DeliveryComparison.Scan> broken = scans.read(self, damaged);
-        return compare(incoming.of(self), sound, broken);
+        DeliveryComparison comparison = compare(incoming.of(self), sound, broken);
+        incoming.noteUnexpected(self, comparison, Optional.empty());
+        return comparison;
     }
 
     private static DeliveryComparison compare(
@@ -126,6 +128,7 @@ public class ReceivingGoods {
                 .toList();
         boolean counted = !sound.isEmpty() || !broken.isEmpty();
         DeliveryComparison comparison = compare(counted ? coming : List.of(), sound, broken);
+        incoming.noteUnexpected(self, comparison, where);
         Pieces came = comparison.there().or(comparison.damaged());
         Arrival arrival = Arrival.of(coming, came);
         ReportingDeliveries.Said said = new ReportingDeliveries.Said(comparison.damaged(), missing, arrival.inUnits());

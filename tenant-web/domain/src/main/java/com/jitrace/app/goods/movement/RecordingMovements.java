@@ -1,5 +1,9 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.custody.NotingAttempts;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
@@ -22,47 +26,57 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class RecordingMovements {
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final MovementPlanner planner;
     private final ListChecker listChecker;
     private final ListPlanner listPlanner;
-    private final CurrentUser user;
+    private final NotingAttempts attempts;
 
     @Inject
     RecordingMovements(
-            Databases databases,
+            UnitOfWork unitOfWork,
             MovementPlanner planner,
             ListChecker listChecker,
             ListPlanner listPlanner,
-            CurrentUser user) {
-        this.databases = databases;
+            NotingAttempts attempts) {
+        this.unitOfWork = unitOfWork;
         this.planner = planner;
         this.listChecker = listChecker;
         this.listPlanner = listPlanner;
-        this.user = user;
+        this.attempts = attempts;
     }
 
     /** The known reasons against the command; writes nothing. */
     public List<Refusal> check(MovementCommand command) {
-        return planner.plan(user.required(), command) instanceof MovementPlan.Refused refused
+        return planner.plan(unitOfWork.user(), command) instanceof MovementPlan.Refused refused
                 ? refused.refusals()
                 : List.of();
     }
 
     /** Checks the command, and writes its decision in one transaction of the organisation's database. */
     public Recorded record(MovementCommand command) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         MovementPlan plan = planner.plan(who, command);
-        return plan instanceof MovementPlan.Refused refused
-                ? new Recorded.NotRecorded(refused.refusals())
-                : databases.of(who.organisation(), writer(plan));
+        if (!(plan instanceof MovementPlan.Refused refused)) {
+            return unitOfWork.inDatabaseOf(who.organisation(), writer(plan));
+        }
+        if (command instanceof SellGoods sale) {
+            attempts.note(who.organisation(), "sell", sale.where().region(), refused.refusals());
+        } else if (command instanceof ReceiveGoods receipt) {
+            attempts.note(who.organisation(), "receive", receipt.where().map(PlaceInput::region).orElse(""), refused.refusals());
+        }
+        return new Recorded.NotRecorded(refused.refusals());
     }
 
-    /** Finds the known reason against each row; writes nothing. */
+    /** Finds the known reason against each row. It records nothing, but a brand hears of its goods in another partner's list. */
     public MovementList.Checked check(MovementList list) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         MovementPlanner.requireRoleForList(who, list.act());
-        return listChecker.check(who, list);
+        MovementList.Checked checked = listChecker.check(who, list);
+        if (list.act().equals("sell") || list.act().equals("receive")) {
+            attempts.note(who.organisation(), list.act(), "", checked.refusals().values().stream().map(MovementList.RowRefusal::refusal).toList());
+        }
+        return checked;
     }
 
     /** The labels of the units out of which the accepted rows ship or sell only some items. */
@@ -79,11 +93,11 @@ public class RecordingMovements {
     public <T> T record(MovementList.Checked list, BiFunction<Session, Supplier<Recorded>, T> transaction) {
         SignedIn who = userOf(list);
         Function<Session, Recorded> write = writer(listPlanner.plan(who, list));
-        return databases.of(who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
+        return unitOfWork.inDatabaseOf(who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
     }
 
     private SignedIn userOf(MovementList.Checked list) {
-        SignedIn who = user.required();
+        SignedIn who = unitOfWork.user();
         MovementPlanner.requireRoleForList(who, list.act());
         if (!who.organisation().equals(list.organisation())) {
             throw new IllegalArgumentException("the list was checked for another organisation");

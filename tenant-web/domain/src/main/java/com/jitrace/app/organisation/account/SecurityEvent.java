@@ -42,6 +42,7 @@ public class SecurityEvent {
         KEY_ROTATED,
         KEY_REVOKED,
         EXPORT,
+        THRESHOLDS_CHANGED,
         END_ANNOUNCED,
         END_WITHDRAWN,
         ENDED,

@@ -111,6 +111,9 @@ public class Notification {
     /** What it says, on a page or in a mail. */
     public String sentence(Texts texts) {
         String[] words = argument.split(" ", 2);
+        if (kind.equals("alert.raised")) {
+            return texts.say("notice.alert.raised", texts.say("alert." + words[0] + ".title"), words[words.length - 1]);
+        }
         String key = switch (kind) {
             case "refused" -> "subject." + words[0];
             case "job.done", "job.failed" -> "job.kind." + words[0];

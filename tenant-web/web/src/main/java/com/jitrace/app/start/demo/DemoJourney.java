@@ -65,7 +65,6 @@ public class DemoJourney {
     private static final int CODES = 1_000;
     private static final int RECALLED_CODES = 100;
     private static final int CANCELLED_FROM = 990;
-    private static final int REPEATED = 160;
     private static final PlaceInput REIMS = new PlaceInput("FR-GES", "Reims");
     private static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "Hamburg");
     private static final String UNKNOWN_BUT_WELL_FORMED = "ZZZZZ00000000000000";
@@ -83,7 +82,7 @@ public class DemoJourney {
     private CancellingCodes cancelling;
 
     @Inject
-    private StoringChecks checks;
+    private DemoMonth month;
 
     @Inject
     private Pictures pictures;
@@ -159,20 +158,9 @@ public class DemoJourney {
             move(cast.distributor(), movements.record(new SellGoods(new Selection.Range(ref, 0, 9), HAMBURG)), done);
             return true;
         });
-        checks.store(
-                cast.brand(),
-                DemoCrowd.checks(
-                        new CheckedItem(
-                                cast.brand(),
-                                ref,
-                                REPEATED,
-                                products.get(0).id(),
-                                "",
-                                ItemState.RELEASED,
-                                0,
-                                ItemWay.UNKNOWN),
-                        Duration.ofMillis(clock.millis()).toDays()));
-        list(demo, exports.lines(ref, persons, done), exports.lines(recalled, persons, done));
+        List<String[]> codes = exports.lines(ref, persons, done);
+        month.live(cast.brand(), codes.stream().map(row -> row[2]).toList(), done);
+        list(demo, codes, exports.lines(recalled, persons, done));
     }
 
     /** Requests a recall as one administrator and approves it as another; returns the row of the outbox. */
@@ -267,7 +255,7 @@ public class DemoJourney {
         add(demo, "SOLD", codes.get(3), "");
         add(demo, "RECALLED", recalled.get(7), "");
         add(demo, "CANCELLED", codes.get(CANCELLED_FROM + 5), "");
-        add(demo, "REPEATED", codes.get(REPEATED), "");
+        add(demo, "REPEATED", codes.get(DemoMonth.COPIED), "");
         String unknown = com.jitrace.app.goods.code.Code.withCheck(UNKNOWN_BUT_WELL_FORMED)
                 .value();
         demo.items.add(new DemoFile.Item("UNKNOWN", baseUrl.digitalLink(gtin, unknown), gtin, unknown, ""));

@@ -50,6 +50,8 @@ public final class PageAccess {
             Map.entry("/console/catalogue.xhtml", BRAND),
             Map.entry("/console/picture", BRAND),
             Map.entry("/console/brand.xhtml", Set.of(Role.BRAND_ADMIN)),
+            Map.entry("/console/thresholds.xhtml", Set.of(Role.BRAND_ADMIN)),
+            Map.entry("/console/alerts.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR)),
             Map.entry("/console/preview", BRAND),
             Map.entry("/console/reports.xhtml", REPORTS),
             Map.entry("/console/recoveries.xhtml", Set.of(Role.BRAND_ADMIN, Role.OPERATOR)),

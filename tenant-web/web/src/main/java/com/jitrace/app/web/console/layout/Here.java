@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public class Here {
     private static final List<String> KEPT = List.of(
             "id", "draft", "tab", "batch", "code", "of", "way", "gate", "part", "q", "product", "with", "place",
-            "state", "days", "sort", "page");
+            "state", "days", "sort", "page", "kind", "partner");
 
     /** A parameter of the address. */
     public record Parameter(String name, String value) {}
@@ -61,7 +61,7 @@ public class Here {
     }
 
     public boolean isFiltered() {
-        return Stream.of("q", "product", "with", "place", "state")
+        return Stream.of("q", "product", "with", "place", "state", "kind", "partner")
                 .anyMatch(name -> !text(name).isEmpty());
     }
 

@@ -23,7 +23,7 @@ final class Menu {
     private static final Section TODAY = new Section("today", "home", "home", "numbers");
     private static final Section TRACE = new Section("trace", "turn", "trace");
     private static final Section SETTINGS =
-            new Section("settings", "gear", "team", "brand", "gates", "security", "account");
+            new Section("settings", "gear", "team", "brand", "thresholds", "gates", "security", "account");
 
     private Menu() {}
 
@@ -36,7 +36,7 @@ final class Menu {
                         new Section("codes", "code", "codes"),
                         new Section("goods", "truck", "goods", "units", "incoming", "receive", "aside", "assemble"),
                         new Section("partners", "people", "partners"),
-                        new Section("alerts", "bell", "reports", "recalls", "quality", "recoveries", "trace"));
+                        new Section("alerts", "bell", "alerts", "reports", "recalls", "quality", "recoveries", "trace"));
             case DISTRIBUTOR ->
                 List.of(
                         TODAY,
@@ -66,7 +66,7 @@ final class Menu {
                 List.of(
                         new Section("search", "find", "search"),
                         TRACE,
-                        new Section("reports", "say", "reports", "quality", "suppliers"),
+                        new Section("reports", "say", "reports", "alerts", "quality", "suppliers"),
                         new Section("log", "lock", "security"));
         };
     }

@@ -1,0 +1,49 @@
+package com.jitrace.app.channel.alert;
+
+import java.util.Optional;
+import com.jitrace.app.organisation.tenancy.Sql;
+
+/**
+ * Which alerts a list shows.
+ *
+ * @param partner a party's id, or ""
+ * @param text in the name of the product or partner, the lot, or the name of the item like "7F3KQ/12"; or ""
+ */
+public record AlertFilter(boolean open, Optional<AlertKind> kind, String partner, Assignee assignee, String text, Order order) {
+    public static final AlertFilter OPEN = new AlertFilter(true, Optional.empty(), "", Assignee.ANYONE, "", Order.STRONGEST);
+
+    public enum Assignee {
+        ANYONE,
+        ME,
+        NOBODY
+    }
+
+    public enum Order {
+        STRONGEST("a.strength DESC, a.items DESC, a.times DESC, a.id DESC"),
+        NEWEST("a.changed_at DESC, a.id DESC"),
+        OLDEST("a.changed_at, a.id");
+
+        private final String columns;
+
+        Order(String columns) {
+            this.columns = columns;
+        }
+    }
+
+    Sql condition(String account) {
+        String anywhere = Sql.containing(text);
+        return Sql.of(open ? "a.closed_as = 0" : "a.closed_as > 0")
+                .andIf(kind.isPresent(), "a.kind = ?", kind.map(AlertKind::name).orElse(""))
+                .andIf(!partner.isEmpty(), "a.partner = ?", Sql.ascii(partner))
+                .andIf(assignee != Assignee.ANYONE, "a.assignee = ?", assignee == Assignee.ME ? account : "")
+                .andIf(
+                        !text.isEmpty(),
+                        "a.product_id IN (SELECT id FROM product WHERE name LIKE ?) OR a.partner IN (SELECT party_id FROM partner WHERE name LIKE ?)"
+                                + " OR a.lot COLLATE utf8mb4_unicode_ci LIKE ? OR a.ref = ? OR CONCAT(a.ref, '/', a.item_index) = ?",
+                        anywhere, anywhere, anywhere, Sql.ascii(text), Sql.ascii(text));
+    }
+
+    Sql orderBy() {
+        return Sql.of("ORDER BY " + order.columns);
+    }
+}

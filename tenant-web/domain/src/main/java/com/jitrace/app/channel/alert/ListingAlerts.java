@@ -1,0 +1,70 @@
+package com.jitrace.app.channel.alert;
+
+import com.jitrace.app.organisation.account.Allowed;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import com.jitrace.app.insight.stock.ListPage;
+import java.util.Map;
+import java.util.Optional;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+/** Shows a brand its alerts. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class ListingAlerts {
+    public static final int ROWS_MAX = 200;
+
+    /**
+     * The open alerts in figures.
+     *
+     * @param pressing those that are not weak
+     */
+    public record OpenAlerts(long all, long pressing) {}
+
+    public record AlertedPartner(String party, String name) {}
+
+    private final UnitOfWork unitOfWork;
+
+    @Inject
+    ListingAlerts(UnitOfWork unitOfWork) {
+        this.unitOfWork = unitOfWork;
+    }
+
+    /** @param number from 1 */
+    public ListPage<Alert> page(AlertFilter filter, int number) {
+        Sql condition = filter.condition(unitOfWork.user().accountId());
+        return unitOfWork.inOwnDatabase(session -> ListPage.read(
+                session,
+                Sql.of("alert a WHERE ?", condition),
+                number,
+                limit -> new Alerts(session).where(Sql.of("? ? ?", condition, filter.orderBy(), limit))));
+    }
+
+    /** At most {@value #ROWS_MAX} alerts, after the first {@code offset}. */
+    public List<Alert> list(AlertFilter filter, int offset, int rows) {
+        Sql condition = filter.condition(unitOfWork.user().accountId());
+        Sql query = Sql.of("? ? LIMIT ? OFFSET ?", condition, filter.orderBy(), Math.min(rows, ROWS_MAX), offset);
+        return unitOfWork.inOwnDatabase(session -> new Alerts(session).where(query));
+    }
+
+    public Optional<Alert> find(long id) {
+        return unitOfWork.inOwnDatabase(session -> new Alerts(session).find(id));
+    }
+
+    public OpenAlerts read() {
+        return unitOfWork.inOwnDatabase(session -> {
+            Map<String, Long> byStrength = Sql.of("SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength").sums(session);
+            long all = byStrength.values().stream().mapToLong(Long::longValue).sum();
+            return new OpenAlerts(all, all - byStrength.getOrDefault(String.valueOf(Strength.WEAK.rank()), 0L));
+        });
+    }
+
+    /** The partners that any alert names, by name. */
+    public List<AlertedPartner> all() {
+        return unitOfWork.inOwnDatabase(session -> Sql.of("SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
+                .list(session, row -> new AlertedPartner(row.getString(1), row.getString(2))));
+    }
+}

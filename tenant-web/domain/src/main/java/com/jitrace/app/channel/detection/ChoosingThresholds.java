@@ -1,0 +1,71 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.organisation.account.Allowed;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import jakarta.inject.Inject;
+import java.util.Locale;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+/** Lets a brand try thresholds on its own history and save them. They hold from each code's next check on. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class ChoosingThresholds {
+    private static final int DRY_RUNS_AT_ONCE_MAX = 2;
+    private static final long WAIT_MILLIS_MAX = 10_000;
+    private static final Slots SLOTS = new Slots("dry runs", DRY_RUNS_AT_ONCE_MAX, WAIT_MILLIS_MAX);
+
+    private final UnitOfWork unitOfWork;
+    private final SecurityLog log;
+
+    @Inject
+    ChoosingThresholds(UnitOfWork unitOfWork, SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.log = log;
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public Thresholds read() {
+        return unitOfWork.inOwnDatabase(Thresholds::of);
+    }
+
+    /** Changes nothing. The thresholds must have no {@link Thresholds#faults}; throws {@link com.jitrace.app.limit.Busy} beside too many others. */
+    public ThresholdDryRun dryRun(Thresholds thresholds) {
+        requireValid(thresholds);
+        long today = Duration.ofMillis(unitOfWork.now()).toDays();
+        try (var slot = SLOTS.take()) {
+            return unitOfWork.inOwnDatabase(session -> ThresholdDryRun.of(session, thresholds, today));
+        }
+    }
+
+    /** The thresholds must have no {@link Thresholds#faults}. */
+    public void save(Thresholds thresholds) {
+        requireValid(thresholds);
+        SignedIn who = unitOfWork.user();
+        String values = String.format(
+                Locale.ROOT,
+                "%d/%d/%s %d/%d%%",
+                thresholds.alertPoints(),
+                thresholds.amberPoints(),
+                thresholds.redByHand() ? "-" : Thresholds.RED_POINTS,
+                thresholds.divertedItems(),
+                thresholds.divertedPercent());
+        unitOfWork.inOwnDatabase(session -> {
+            thresholds.store(session);
+            log.record(session, who, SecurityEvent.Kind.THRESHOLDS_CHANGED, values);
+            return true;
+        });
+    }
+
+    private static void requireValid(Thresholds thresholds) {
+        if (!thresholds.faults().isEmpty()) {
+            throw new IllegalArgumentException("out of range: " + thresholds.faults());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertKind;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import com.jitrace.app.consumer.scananalysis.Cause;
+import com.jitrace.app.consumer.scananalysis.CodeSuspected;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.History;
+import jakarta.inject.Inject;
+import com.jitrace.app.sync.readmodel.ItemState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.consumer.scananalysis.Score;
+import org.hibernate.Session;
+import java.util.Set;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.consumer.scananalysis.Level;
+import com.jitrace.app.channel.alert.Finding;
+
+/** Raises an alert for each code whose score has reached the brand's threshold, and keeps its figures current. */
+@ApplicationScoped
+class SuspectedCodes implements Subscriber {
+    /** One day adds too few points for amber, but so many checks or regions are no dinner party. */
+    private static final int MEDIUM_FROM_CHECKS = 20;
+
+    private static final int MEDIUM_FROM_REGIONS = 4;
+
+    private final Databases databases;
+    private final ReadModel model;
+    private final RaisingAlerts raising;
+
+    @Inject
+    SuspectedCodes(Databases databases, ReadModel model, RaisingAlerts raising) {
+        this.databases = databases;
+        this.model = model;
+        this.raising = raising;
+    }
+
+    @Override
+    public String name() {
+        return "suspected-codes";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(CodeSuspected.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        CodeSuspected code = event.as(CodeSuspected.class);
+        databases.of(organisation, session -> finding(session, code.batch(), code.item(), event.happenedAt())
+                .map(finding -> raising.raise(session, finding)));
+        return Result.DONE;
+    }
+
+    /** Empty when the brand has marked the code since the event. */
+    private Optional<Finding> finding(Session session, String ref, int index, long time) {
+        History history = new Histories(session).of(ref, index, time);
+        if (history.score().level() == Level.NONE || !history.mark().isWatched()) {
+            return Optional.empty();
+        }
+        BrandGoods names = new BrandGoods(session);
+        ItemState state = model.state(session, ref, index);
+        boolean sold = state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
+        int checks = sold ? history.sinceSale().checks() : history.checks();
+        List<String> places = Sql.of(
+                        "SELECT region FROM item_check WHERE ref = ? AND item_index = ? AND region <> '' GROUP BY region"
+                                + " ORDER BY SUM(checks) DESC, region",
+                        ref,
+                        index)
+                .texts(session);
+        return Optional.of(new Finding(
+                sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
+                // after a mark the score begins anew, and so does the alert
+                ref + "/" + index + " " + history.markedAt(),
+                strength(history.score(), checks, places),
+                names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
+                new Finding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
+                new Finding.Extent(1, checks, places),
+                reasons(history.score())));
+    }
+
+    private static Strength strength(Score score, int checks, List<String> places) {
+        if (score.level() != Level.ALERT) {
+            return Strength.STRONG;
+        }
+        return checks >= MEDIUM_FROM_CHECKS || places.size() >= MEDIUM_FROM_REGIONS ? Strength.MEDIUM : Strength.WEAK;
+    }
+
+    private static List<Finding.Reason> reasons(Score score) {
+        List<Finding.Reason> reasons = new ArrayList<>();
+        for (Cause cause : Cause.values()) {
+            long points = Math.round(score.points(cause));
+            if (points > 0) {
+                reasons.add(new Finding.Reason(cause.id(), points));
+            }
+        }
+        if (score.crowdedDays() > 0) {
+            reasons.add(new Finding.Reason("crowded-days", score.crowdedDays()));
+        }
+        reasons.add(new Finding.Reason("level-" + score.level().name().toLowerCase(Locale.ROOT), ""));
+        return reasons;
+    }
+}

@@ -1,0 +1,91 @@
+package com.jitrace.app.channel.detection;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import com.jitrace.app.consumer.scananalysis.LotSightings;
+import java.util.Map;
+import java.util.PriorityQueue;
+import com.jitrace.app.consumer.scananalysis.ScoreReplay;
+import org.hibernate.Session;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.consumer.scananalysis.Level;
+
+/**
+ * What a brand's last twelve months would have raised under some thresholds.
+ *
+ * @param items released or sold so far
+ * @param checkedItems those with a check in these months
+ * @param alerts codes that would have reached the list; amber and red ones are among them
+ * @param suggestedPoints the alert threshold that one in a hundred of the items reached, but not below the default
+ * @param highest the codes with the most points among the alerts
+ */
+public record ThresholdDryRun(
+        long items, long checkedItems, long alerts, long amber, long red, long divertedLots, int suggestedPoints, List<ScoreReplay.Peak> highest) {
+    public static final int HIGHEST_MAX = 20;
+
+    private static final int DAYS = 365;
+
+    /** Reads the stored checks once, in the caller's transaction on the brand's database. */
+    static ThresholdDryRun of(Session session, Thresholds thresholds, long today) {
+        Peaks peaks = new Peaks();
+        new ScoreReplay(session, thresholds).each(today - DAYS, peaks::add);
+        long items = Sql.of("SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')").number(session);
+        long lots = Sql.of(
+                        "SELECT " + LotSightings.COLUMNS + " FROM item_sighting WHERE epoch_day >= ?"
+                                + " GROUP BY holder, product_id, lot, IF(lot = '', ref, '') HAVING MAX(concern = 'OUTSIDE')",
+                        today - DAYS)
+                .list(session, LotSightings::read)
+                .stream()
+                .filter(lot -> lot.isDiverted(thresholds) || lot.seemsDiverted(thresholds))
+                .count();
+        return new ThresholdDryRun(
+                items,
+                peaks.from(Level.NONE),
+                peaks.from(Level.ALERT),
+                peaks.from(Level.AMBER),
+                peaks.from(Level.RED),
+                lots,
+                peaks.pointsReachedByAtMost(items / 100),
+                peaks.highest());
+    }
+
+    /** Sums peaks up in constant memory. */
+    private static final class Peaks {
+        private static final Comparator<ScoreReplay.Peak> BY_POINTS = Comparator.comparingDouble(ScoreReplay.Peak::points);
+
+        private final Map<Level, Long> byLevel = new EnumMap<>(Level.class);
+        private final long[] byPoints = new long[Thresholds.RED_POINTS + 1];
+        private final PriorityQueue<ScoreReplay.Peak> highest = new PriorityQueue<>(BY_POINTS);
+
+        void add(ScoreReplay.Peak peak) {
+            byLevel.merge(peak.level(), 1L, Long::sum);
+            byPoints[(int) Math.min(peak.points(), Thresholds.RED_POINTS)]++;
+            if (peak.level() != Level.NONE) {
+                highest.add(peak);
+            }
+            if (highest.size() > HIGHEST_MAX) {
+                highest.remove();
+            }
+        }
+
+        long from(Level level) {
+            return byLevel.entrySet().stream().filter(sum -> sum.getKey().compareTo(level) >= 0).mapToLong(Map.Entry::getValue).sum();
+        }
+
+        int pointsReachedByAtMost(long items) {
+            int points = Thresholds.RED_POINTS;
+            long reached = byPoints[points];
+            while (points > Thresholds.DEFAULT.alertPoints() && reached + byPoints[points - 1] <= items) {
+                points--;
+                reached += byPoints[points];
+            }
+            return points;
+        }
+
+        List<ScoreReplay.Peak> highest() {
+            return highest.stream().sorted(BY_POINTS.reversed()).toList();
+        }
+    }
+}

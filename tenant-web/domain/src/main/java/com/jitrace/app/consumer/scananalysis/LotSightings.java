@@ -1,0 +1,56 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * How many items of one partner's lot were checked with a place before their sale, and how many of them outside the partner's territory. One item
+ * outside says nothing, because goods go by post and people pick wrong cities; a share of a lot does.
+ *
+ * @param namedAbroad those of {@code namedOutside} that were in another country than their last record
+ */
+public record LotSightings(int named, int namedOutside, int namedAbroad, int guessed, int guessedOutside) {
+    /** The columns of this record over rows of {@code item_sighting} that are grouped by holder and lot. */
+    public static final String COLUMNS = """
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)),
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)),
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND LEFT(origin, 2) NOT IN ('', LEFT(place, 2)), item_index, NULL)),
+            COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)),
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL))""";
+
+    /** Honest goods often reach the next province and seldom another country, so a share at home must be surer. In standard deviations. */
+    private static final double MARGIN_AT_HOME = 3;
+
+    private static final double MARGIN_ABROAD = 0.25;
+
+    /** Addresses often name the wrong province, so guessed places need this many times the items, and half of the lot. */
+    private static final int GUESSED_ITEMS_FACTOR = 5;
+
+    private static final int GUESSED_PERCENT_MIN = 50;
+
+    public static LotSightings read(ResultSet row) throws SQLException {
+        return new LotSightings(row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4), row.getInt(5));
+    }
+
+    /** Whether the places that consumers named show a diversion. */
+    public boolean isDiverted(Thresholds thresholds) {
+        return reaches(namedOutside, MARGIN_AT_HOME, thresholds) || reaches(namedAbroad, MARGIN_ABROAD, thresholds);
+    }
+
+    private boolean reaches(int items, double margin, Thresholds thresholds) {
+        return items >= thresholds.divertedItems() && leastPercent(items, named, margin) >= thresholds.divertedPercent();
+    }
+
+    /** Whether the guessed places point to one. */
+    public boolean seemsDiverted(Thresholds thresholds) {
+        return guessedOutside >= GUESSED_ITEMS_FACTOR * thresholds.divertedItems()
+                && leastPercent(guessedOutside, guessed, MARGIN_AT_HOME) >= Math.max(GUESSED_PERCENT_MIN, thresholds.divertedPercent());
+    }
+
+    /** The lower end of Wilson's score interval, because a share of few items reaches any threshold by chance. */
+    private static double leastPercent(int some, int all, double margin) {
+        double square = margin * margin;
+        double spread = margin * Math.sqrt((double) some * (all - some) / all + square / 4);
+        return 100 * (some + square / 2 - spread) / (all + square);
+    }
+}

@@ -1,0 +1,109 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
+import java.util.stream.LongStream;
+
+class ScoreTest {
+    private static final long DAY = 20_000;
+
+    private Score score = Score.ZERO;
+    private Thresholds thresholds = Thresholds.DEFAULT;
+
+    @Test
+    void sevenChecksAlertTheBrandButOneDayNeverWarnsConsumers() {
+        check(0, 6, "");
+        assertThat(score.level()).isEqualTo(Level.NONE);
+        check(0, 1, "");
+        assertThat(score.level()).isEqualTo(Level.ALERT);
+
+        check(0, 500, "CN-GD");
+
+        assertThat(score.total()).isEqualTo(45);
+        assertThat(score.level()).isEqualTo(Level.ALERT);
+    }
+
+    @Test
+    void aKeenOwnerHasManyDaysButNoCrowd() {
+        LongStream.range(0, 60).forEach(day -> check(day, 2, ""));
+
+        assertThat(score.total()).isGreaterThan(Thresholds.RED_POINTS);
+        assertThat(score.level()).isEqualTo(Level.ALERT);
+    }
+
+    @Test
+    void twoCrowdedDaysTurnAmberUntilThePointsHaveFaded() {
+        check(0, 6, "");
+        check(1, 6, "");
+
+        assertThat(score.level()).isEqualTo(Level.AMBER);
+        assertThat(score.on(DAY + 36).total()).isCloseTo(score.total() / 2, offset(0.001));
+        assertThat(score.on(DAY + 36).level()).isEqualTo(Level.AMBER);
+        assertThat(score.on(DAY + 50).level()).isEqualTo(Level.NONE);
+    }
+
+    @Test
+    void tenCrowdedDaysTurnRedForGoodUnlessTheBrandKeepsThatForItself() {
+        LongStream.range(0, 9).forEach(day -> check(day, 9, ""));
+        Score before = score;
+        assertThat(before.level()).isEqualTo(Level.AMBER);
+
+        check(9, 9, "");
+        assertThat(score.on(DAY + 1_000).level()).isEqualTo(Level.RED);
+
+        score = before;
+        thresholds = new Thresholds(35, 50, true, 4, 20);
+        check(9, 9, "");
+        assertThat(score.level()).isEqualTo(Level.AMBER);
+    }
+
+    @Test
+    void theFirstRegionIsFreeAndOneCountsADay() {
+        check(0, 1, "CN-SC");
+        check(0, 1, "CN-GD");
+        assertThat(score.points(Cause.NEW_PLACE)).isZero();
+
+        check(1, 1, "CN-GD");
+        check(1, 1, "CN-BJ");
+        assertThat(score.points(Cause.NEW_PLACE)).isEqualTo(5);
+    }
+
+    @Test
+    void wrongHiddenCodesAlertTheBrandButOnlyRightOnesWarnConsumers() {
+        check(0, 3, "");
+        check(1, 3, "");
+        LongStream.range(2, 9).forEach(day -> add(day, Addition.HiddenCode.WRONG));
+        assertThat(score.level()).isEqualTo(Level.ALERT);
+
+        score = Score.ZERO;
+        add(0, Addition.HiddenCode.SECOND_CLAIM);
+        add(1, Addition.HiddenCode.SECOND_CLAIM);
+        assertThat(score.level()).isEqualTo(Level.AMBER);
+    }
+
+    @Test
+    void oneDeskWithInventedPlacesNeverWarnsConsumers() {
+        Devices devices = new Devices(new Random(1));
+        for (int day = 0; day < 60; day++) {
+            for (int i = 0; i < 500; i++) {
+                long today = day;
+                devices.visit(DAY + day, "item", new Visit("192.0.2." + i % 250, "browser " + i % 20, true), "R-" + (day + i))
+                        .ifPresent(addition -> add(today, addition));
+            }
+        }
+
+        assertThat(score.level()).isEqualTo(Level.ALERT);
+    }
+
+    private void check(long day, int times, String region) {
+        for (int i = 0; i < times; i++) {
+            add(day, new Addition.Reader(region));
+        }
+    }
+
+    private void add(long day, Addition addition) {
+        score = score.on(DAY + day).plus(addition, false, thresholds);
+    }
+}

@@ -1,0 +1,75 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.consumer.scananalysis.Addition;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import com.jitrace.app.consumer.scananalysis.Check;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.Comparator;
+import java.time.Duration;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+
+/** A month of consumers' checks for the demo: mostly honest ones, a diverted delivery, a copied code, a refilled bottle and leaked labels. */
+@ApplicationScoped
+class DemoMonth {
+    /** The item whose code is copied. */
+    static final int COPIED = 160;
+
+    private static final int DAYS = 30;
+    private static final int REFILLED = 7;
+    private static final List<String> AT_HOME = List.of("DE-HH", "DE-HH", "DE-NI", "DE-BE", "DE-NW", "DE-BY", "DE-SH", "SE-AB", "", "", "");
+    private static final List<String> ABROAD = List.of("IT-25", "IT-25", "IT-62", "AT-9");
+    private static final List<String> OF_COPIES = List.of("DE-HH", "SE-AB", "DE-BE");
+
+    private final Verifying verifying;
+    private final StoringChecks storing;
+    private final Clock clock;
+
+    @Inject
+    DemoMonth(Verifying verifying, StoringChecks storing, Clock clock) {
+        this.verifying = verifying;
+        this.storing = storing;
+        this.clock = clock;
+    }
+
+    /** @param codes those of the demo's first batch, of which the distributor has 200 and has sold ten */
+    void live(OrganisationId brand, List<String> codes, DemoJourney.ChainWait done) {
+        done.until(() -> item(codes, REFILLED).saleLeaf() > 0);
+        Month month = new Month(Duration.ofMillis(clock.millis()).toDays());
+        for (int i = 0; i < 48; i++) {
+            month.add(item(codes, 20 + i), i * 7 % DAYS, AT_HOME.get(i % AT_HOME.size()), 1 + i % 3);
+        }
+        for (int i = 0; i < 24; i++) {
+            month.add(item(codes, 100 + i), i % 9, ABROAD.get(i % ABROAD.size()), 1);
+        }
+        for (int day = 0; day < OF_COPIES.size(); day++) {
+            month.add(item(codes, COPIED), 1 + day, OF_COPIES.get(day), 4);
+        }
+        for (int i = 0; i < 4; i++) {
+            month.add(item(codes, 960 + i), 12 + i, ABROAD.get(i), 1);
+        }
+        month.add(item(codes, REFILLED), 0, "DE-HH", 21);
+        storing.store(brand, month.checks().stream().sorted(Comparator.comparingLong(Check::epochDay)).toList());
+    }
+
+    private CheckedItem item(List<String> codes, int index) {
+        return verifying.verifyToProve(Optional.empty(), codes.get(index), Optional.empty()).checked().orElseThrow();
+    }
+
+    private record Month(long today, List<Check> checks) {
+        Month(long today) {
+            this(today, new ArrayList<>());
+        }
+
+        void add(CheckedItem item, int daysAgo, String region, int times) {
+            checks.addAll(Collections.nCopies(times, new Check(item, today - daysAgo, new Addition.Reader(region), "")));
+        }
+    }
+}

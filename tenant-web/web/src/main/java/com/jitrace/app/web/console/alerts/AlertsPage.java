@@ -1,0 +1,123 @@
+package com.jitrace.app.web.console.alerts;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFilter;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.web.console.insight.FilterOption;
+import java.util.HashMap;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import java.util.List;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.channel.alert.ListingAlerts;
+import java.util.Map;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.organisation.account.SignedIn;
+import java.util.stream.Stream;
+
+/** The brand's alerts: the list with its filters, the first ones for the overview, and their number for the menu. */
+@Named
+@RequestScoped
+public class AlertsPage {
+    private static final int ON_OVERVIEW_MAX = 5;
+
+    /** @param assignee the name of who works on it, or "" */
+    public record AlertLine(Alert alert, AlertWording words, String assignee) {
+        /** The style of its strength. */
+        public String look() {
+            return switch (alert.finding().strength()) {
+                case STRONG -> "bad";
+                case MEDIUM -> "wait";
+                case WEAK -> "";
+            };
+        }
+
+        public String icon() {
+            return switch (alert.finding().kind()) {
+                case COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION -> "twin";
+                case DIVERSION, REFUSED_ATTEMPT, ENDED_PARTNER -> "turn";
+                case NOT_ARRIVED, LATE_SHIPMENT, MISSING_GOODS_CHECKED -> "truck";
+                case UNRELEASED_GOODS_CHECKED, CANCELLED_GOODS_CHECKED -> "code";
+                case CONSUMER_REPORT -> "say";
+            };
+        }
+    }
+
+    private final ListingAlerts listing;
+    private final Accounts accounts;
+    private final Here here;
+    private final Shell shell;
+    private final Map<String, String> assignees = new HashMap<>();
+    private @Nullable ListPage<AlertLine> page;
+    private @Nullable List<AlertLine> first;
+    private ListingAlerts.@Nullable OpenAlerts open;
+
+    @Inject
+    AlertsPage(ListingAlerts listing, Accounts accounts, Here here, Shell shell) {
+        this.listing = listing;
+        this.accounts = accounts;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public ListPage<AlertLine> page() {
+        if (page == null) {
+            AlertFilter filter = new AlertFilter(
+                    !isDecided(),
+                    Stream.of(AlertKind.values()).filter(kind -> kind.name().equals(here.text("kind"))).findFirst(),
+                    here.text("partner"),
+                    here.choice("with", AlertFilter.Assignee.ANYONE),
+                    here.text("q"),
+                    here.choice("sort", isDecided() ? AlertFilter.Order.NEWEST : AlertFilter.Order.STRONGEST));
+            page = listing.page(filter, here.pageNumber()).map(this::line);
+        }
+        return page;
+    }
+
+    public boolean isDecided() {
+        return here.text("state").equals("decided");
+    }
+
+    /** The strongest open alerts. */
+    public List<AlertLine> first() {
+        if (first == null) {
+            first = listing.list(AlertFilter.OPEN, 0, ON_OVERVIEW_MAX).stream().map(this::line).toList();
+        }
+        return first;
+    }
+
+    public ListingAlerts.OpenAlerts open() {
+        if (open == null) {
+            open = listing.read();
+        }
+        return open;
+    }
+
+    private AlertLine line(Alert alert) {
+        String assignee = alert.assignee().isEmpty()
+                ? ""
+                : assignees.computeIfAbsent(alert.assignee(), id -> accounts.byId(id).map(SignedIn::displayName).orElse(""));
+        return new AlertLine(alert, new AlertWording(alert, shell.text()), assignee);
+    }
+
+    public List<FilterOption> states() {
+        return List.of(new FilterOption("decided", shell.say("alerts.decided")));
+    }
+
+    public List<FilterOption> kinds() {
+        return Stream.of(AlertKind.values()).map(kind -> new FilterOption(kind.name(), shell.say("alert." + kind + ".title"))).toList();
+    }
+
+    public List<FilterOption> partners() {
+        return listing.all().stream().map(partner -> new FilterOption(partner.party(), partner.name())).toList();
+    }
+
+    public List<FilterOption> assigneeOptions() {
+        return List.of(new FilterOption("me", shell.say("alerts.me")), new FilterOption("nobody", shell.say("alerts.nobody")));
+    }
+}

@@ -1,0 +1,81 @@
+package com.jitrace.app.web.console.alerts;
+
+import com.jitrace.app.channel.detection.ChoosingThresholds;
+import java.util.HashMap;
+import jakarta.inject.Inject;
+import java.util.Map;
+import jakarta.inject.Named;
+import java.text.Normalizer;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.channel.detection.ThresholdDryRun;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+
+/** The brand's thresholds, with a dry run on its own history. Numbers are kept as typed, so that a wrong one can be mended. */
+@Named
+@RequestScoped
+public class ThresholdsPage {
+    private final ChoosingThresholds choosing;
+    private final Shell shell;
+    private @Nullable Map<String, String> typed;
+    private @Nullable Boolean redByHand;
+    private @Nullable ThresholdDryRun tried;
+
+    @Inject
+    ThresholdsPage(ChoosingThresholds choosing, Shell shell) {
+        this.choosing = choosing;
+        this.shell = shell;
+    }
+
+    /** The numbers by the names of their fields. */
+    public Map<String, String> getTyped() {
+        if (typed == null) {
+            Thresholds saved = choosing.read();
+            typed = new HashMap<>(Map.of(
+                    "alertPoints", String.valueOf(saved.alertPoints()),
+                    "amberPoints", String.valueOf(saved.amberPoints()),
+                    "divertedItems", String.valueOf(saved.divertedItems()),
+                    "divertedPercent", String.valueOf(saved.divertedPercent())));
+        }
+        return typed;
+    }
+
+    public boolean isRedByHand() {
+        return redByHand == null ? choosing.read().redByHand() : redByHand;
+    }
+
+    public void setRedByHand(boolean redByHand) {
+        this.redByHand = redByHand;
+    }
+
+    public Optional<ThresholdDryRun> tried() {
+        return Optional.ofNullable(tried);
+    }
+
+    public void dryRun() {
+        valid().ifPresent(thresholds -> tried = choosing.dryRun(thresholds));
+    }
+
+    public @Nullable String save() {
+        Optional<Thresholds> thresholds = valid();
+        thresholds.ifPresent(choosing::save);
+        return thresholds.isPresent() ? shell.go("thresholds", "thresholds.saved") : null;
+    }
+
+    /** Empty when a field is refused. */
+    private Optional<Thresholds> valid() {
+        Thresholds thresholds = new Thresholds(
+                number("alertPoints"), number("amberPoints"), isRedByHand(), number("divertedItems"), number("divertedPercent"));
+        thresholds.faults().forEach(field -> shell.refuseAt(field, shell.say("thresholds.range." + field)));
+        return thresholds.faults().isEmpty() ? Optional.of(thresholds) : Optional.empty();
+    }
+
+    /** 0, which is in no range, for a text that is no number. */
+    private int number(String field) {
+        String text = Normalizer.normalize(Objects.requireNonNullElse(getTyped().get(field), ""), Normalizer.Form.NFKC).strip();
+        return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+    }
+}

@@ -1,0 +1,78 @@
+package com.jitrace.app.web.rest.alert;
+
+import com.jitrace.app.text.Texts;
+
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import com.jitrace.app.channel.alert.AlertFilter;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.inject.Inject;
+import java.util.List;
+import com.jitrace.app.channel.alert.ListingAlerts;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.ws.rs.core.Response;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Slice;
+import java.util.stream.Stream;
+
+/** The signed-in brand's alerts. */
+@Path("alerts")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class AlertsResource {
+    @Inject
+    private ListingAlerts listing;
+
+    @GET
+    @Operation(operationId = "listAlerts", summary = "List alerts", description = "Open ones the strongest first, decided ones the newest first.")
+    @APIResponseSchema(AlertAnswer[].class)
+    public Response list(
+            @Parameter(description = "open or decided") @QueryParam("state") @DefaultValue("open") String state,
+            @Parameter(description = "Only this kind") @QueryParam("kind") @DefaultValue("") String kind,
+            @Parameter(description = "Only those that name this party") @QueryParam("partner") @DefaultValue("") String partner,
+            @BeanParam Slice slice,
+            @BeanParam AnswerLanguage language) {
+        boolean open = state.equals("open");
+        if (!open && !state.equals("decided")) {
+            throw Requests.refuse("FIELD_FORM", "The parameter \"state\" must be open or decided.");
+        }
+        AlertFilter filter = new AlertFilter(
+                open, kind(kind), partner, AlertFilter.Assignee.ANYONE, "", open ? AlertFilter.Order.STRONGEST : AlertFilter.Order.NEWEST);
+        return slice.list(
+                ListingAlerts.ROWS_MAX,
+                offset -> listing.list(filter, offset, ListingAlerts.ROWS_MAX),
+                alert -> AlertAnswer.of(alert, Texts.in(language.chosen())));
+    }
+
+    private static Optional<AlertKind> kind(String name) {
+        Optional<AlertKind> kind = Stream.of(AlertKind.values()).filter(one -> one.name().equals(name)).findFirst();
+        if (kind.isEmpty() && !name.isEmpty()) {
+            throw Requests.refuse("FIELD_FORM", "The parameter \"kind\" must be one of " + List.of(AlertKind.values()) + ".");
+        }
+        return kind;
+    }
+
+    @GET
+    @Path("{id}")
+    @Operation(operationId = "getAlert", summary = "Read an alert")
+    public AlertAnswer one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
+        return Optional.of(id)
+                .filter(digits -> digits.matches("[0-9]{1,18}"))
+                .flatMap(digits -> listing.find(Long.parseLong(digits)))
+                .map(alert -> AlertAnswer.of(alert, Texts.in(language.chosen())))
+                .orElseThrow(Requests::notFound);
+    }
+}
