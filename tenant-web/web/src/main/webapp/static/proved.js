@@ -19,10 +19,10 @@ export function write(words, {steps, facts, proved}) {
   box.hidden = false;
 }
 
-/** Whether a sentence is one of those that the product has for this state. */
-function isOf(words, state, part, sentence) {
+/** Whether a sentence is one of those that the product has for these states. */
+function isOf(words, states, part, sentence) {
   const pattern = text => tidy(text).split(/\{\d}/).map(piece => piece.replace(/[^\p{L}\p{N} ]/gu, '\\$&')).join('.*');
-  return Object.keys(words).some(key => key.startsWith(`verdict.${state}.`) && key.endsWith(part)
+  return Object.keys(words).some(key => states.some(state => key.startsWith(`verdict.${state}.`)) && key.endsWith(part)
     && new RegExp(`^${pattern(words[key])}$`).test(sentence));
 }
 
@@ -31,10 +31,13 @@ export function compare(words, answer) {
   const stops = [...document.querySelectorAll('ol.journey li')].map(stop => tidy(stop.textContent));
   const isStep = (stop, step) => step && stop.includes(day(step.time))
     && [step.act, step.act === 'observe' && 'purchase'].some(act => stop.startsWith(words['act.' + act]));
-  const fits = isOf(words, state, 'label', said('[data-state] .label')) && isOf(words, state, 'head', said('#headline'))
-    && isOf(words, state, 'text', said('[data-state] .advice')) && said('.brand') === tidy(answer.brand || 'JiTrace')
+  // several states share the words about a code's checks
+  const doubted = answer.reasons.some(reason => reason.question === 'HISTORY' && reason.answer !== 'FITS');
+  const states = doubted ? [state, 'REPEATED'] : [state];
+  const fits = isOf(words, states, 'label', said('[data-state] .label')) && isOf(words, states, 'head', said('#headline'))
+    && isOf(words, states, 'text', said('[data-state] .advice')) && said('.brand') === tidy(answer.brand || 'JiTrace')
     // the number of checks may have grown since the page was made
-    && (state !== answer.state || state === 'REPEATED' || top.includes(tidy(answer.headline)))
+    && (state !== answer.state || (doubted && state !== 'SOLD') || top.includes(tidy(answer.headline)))
     && (state !== 'SOLD' || !answer.sale || top.includes(day(answer.sale.date)))
     && stops.every((stop, at) => isStep(stop, answer.journey[at]));
   return {id: 'words', result: !fits ? 'no' : stops.length < answer.journey.length ? 'none' : 'ok'};

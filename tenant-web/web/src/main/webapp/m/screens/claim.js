@@ -4,7 +4,7 @@ import {confirmed, isMine, kept, list, look, product, warnings} from '../owned.j
 import {placeForm} from '../place.js';
 import {scanner} from '../scanner.js';
 import {about} from '../server.js';
-import {answer, aside, button, card, codeField, day, field, fold, form, link, Refusal, say, text} from '../ui.js';
+import {answer, aside, button, card, codeField, day, field, fold, form, h, link, Refusal, say, text} from '../ui.js';
 import {withSecret} from './key.js';
 
 export function hiddenOrRefuse(typed) {
@@ -24,7 +24,8 @@ export async function yours(screen, view) {
 export async function claim(screen, code) {
   const view = await look(code);
   if (isMine(await kept(code))) return yours(screen, view);
-  if (view.notClaimable) throw new Refusal(view.notClaimable);
+  const owned = view.notClaimable === 'ALREADY_OWNED', report = link('report', '/report/c/' + code, '.plain');
+  if (view.notClaimable && !owned) throw new Refusal(view.notClaimable);
 
   const price = view.returnable ? 'claim.price-returnable' : 'claim.price';
   const register = said => withSecret(screen, async secret => {
@@ -37,11 +38,13 @@ export async function claim(screen, code) {
   async function go(typed) {
     const inner = hiddenOrRefuse(typed), today = new Date(view.now).toLocaleDateString('sv');
     await about(code, 'claims/checks', {inner});
+    if (owned) return screen.show(answer('amber', say('claim.second'), text('refused.ALREADY_OWNED'), report));
     screen.show(view.sold ? card('', product(view), text(price), button('next', () => register({inner})))
       : card('claim.where', await placeForm(({region, city}, data) => register({inner, region, city, day: data.get('day')}),
         [field('day', {type: 'date', value: today, min: view.firstDay, max: today}), aside('claim.public'), aside(price)])));
   }
 
-  screen.show(warnings(view), card('claim.scratch', product(view), form('claim.go', data => go(data.get('inner')), codeField('inner'))),
-    fold('claim.scan', scanner(go)), fold('claim.scratched', text('claim.scratched.text'), link('report', '/report/c/' + code, '.plain')));
+  const doubt = ['MISMATCH', 'REPEATED'].includes(view.state) && answer('amber', view.headline, h('p', view.advice));
+  screen.show(warnings(view), doubt, card('claim.scratch', product(view), owned && text('claim.owned'), form('claim.go', data => go(data.get('inner')), codeField('inner'))),
+    fold('claim.scan', scanner(go)), fold('claim.scratched', text('claim.scratched.text'), report));
 }

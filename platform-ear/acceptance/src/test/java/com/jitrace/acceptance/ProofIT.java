@@ -174,7 +174,7 @@ class ProofIT {
     void changedWordsOfThePageAreNoticedAndTheProvedOnesWritten() {
         Map.of(
                         "(id=\"headline\"[^>]*>)[^<]*", "$1In stock. Never sold.",
-                        "If offered as new, do not buy", "You can buy it as new",
+                        "ask the seller why", "you can buy it",
                         "(class=\"brand\"[^>]*>)[^<]*", "$1Another brand",
                         ", 20\\d\\d", ", 2011")
                 .forEach((words, other) -> {

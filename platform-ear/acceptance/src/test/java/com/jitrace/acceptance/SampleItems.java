@@ -34,6 +34,7 @@ final class SampleItems {
         recall(faulty);
         codes = brand.codes(traded);
         recalled = brand.codes(faulty);
+        EarlierChecks.sixYesterday(site, traded, OFTEN_CHECKED);
         checkLikeACopy(codes.get(OFTEN_CHECKED)[LINK]);
     }
 

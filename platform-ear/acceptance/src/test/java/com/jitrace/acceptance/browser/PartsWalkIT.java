@@ -337,7 +337,7 @@ class PartsWalkIT {
 
     private static void theConsumerReadsWhatIsInside() throws IOException {
         try (Visitor visitor = new Visitor(site, site.browser())) {
-            visitor.sees(page(0), "OPEN", "One check is still open.", "尚有一项未核对。");
+            visitor.sees(page(0), "OPEN", "No sale or recall is on record.", "没有售出或召回记录。");
             assertThat(visitor.text()).contains("里面有什么", NAME, "4件", "由授权供应商制造");
             assertThat(visitor.read(page(0), "en")).doesNotContain(ref + "/", code(0), "S-0");
             assertThat(visitor.section("inside"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.jitrace.acceptance.EarlierChecks;
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Team;
 import com.jitrace.acceptance.browser.OrganisationClient.Kind;
@@ -12,6 +13,7 @@ import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.Geolocation;
 import java.io.IOException;
 import java.net.URI;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,7 +89,7 @@ class ReaderPageIT {
             }
             ReadModels.outOfReach(site.started(), () -> onlookers.see("UNAVAILABLE", site.item("OPEN")));
             String open = site.item("OPEN");
-            onlookers.look("place-several", open + "?city=Paris");
+            onlookers.look("place-several", open + "?city=Valencia");
             onlookers.look("place-none", open + "?city=Qqqqqq");
             onlookers.look("place-country", open + "?country=GB");
             onlookers.look("compare-picture", open + "?compare=1");
@@ -114,19 +117,19 @@ class ReaderPageIT {
         try (Visitor visitor = new Visitor(site, site.browser())) {
             visitor.sees(item, "NOT_RELEASED", "Not released for sale. The code exists,", "尚未放行销售。");
             brand.post("/api/v1/releases", range(batch, 49) + ",\"region\":\"FR-GES\",\"lot\":\"L-2026-7\"}");
-            visitor.sees(item, "OPEN", "One check is still open. Add your city to check the place.", "尚有一项未核对");
+            visitor.sees(item, "OPEN", "released the item for sale. No sale or recall", "商品已正常出厂");
             brand.post("/api/v1/shipments", range(batch, 49) + ",\"to\":\"" + partner + "\"}");
             brand.settle();
             distributor.post("/api/v1/receipts", range(batch, 49) + ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
             distributor.settle();
             visitor.sees(item + "?region=DE-HH", "MATCH", "4 of 4 checks fit. Now compare the item", "4项核对均相符");
-            visitor.sees(
-                    item + "?region=US-NY", "MISMATCH", "it was not meant for New York, United States", "请暂勿依据此码判断");
+            visitor.sees(item + "?region=US-NY", "MISMATCH", "it was not meant for New York, United States", "此码与记录不符");
             distributor.post(
                     "/api/v1/sales",
                     "{\"codes\":[\"" + codes.get(7)[2] + "\"],\"region\":\"DE-NW\",\"city\":\"Köln\"}");
-            visitor.sees(item, "SOLD", "in Köln, North Rhine-Westphalia, Germany. If offered as new", "若作为新品出售");
-            visitor.sees(item + "?region=US-NY", "MISMATCH", "it is recorded as sold in North Rhine", "请暂勿依据此码判断");
+            visitor.sees(item, "SOLD", "in Köln, North Rhine-Westphalia, Germany. That also fits", "刚刚买下");
+            visitor.sees(item + "?region=US-NY", "SOLD", "Then this is right.", "那就对了");
+            assertThat(visitor.text()).as("a present").doesNotContain("✗", "请勿购买");
             recall(batch);
             visitor.sees(
                     item, "RECALLED", "Code batch " + batch + ": The cork may leak. Bring it back.", "产品召回：请停止使用。");
@@ -146,6 +149,7 @@ class ReaderPageIT {
         brand.post("/api/v1/releases", range(batch, 29) + ",\"region\":\"DE-HH\"}");
         brand.settle();
         visitor.sees(link(codes.get(36)), "CANCELLED", site.brandName() + " cancelled this code.", "已作废此码。");
+        EarlierChecks.sixYesterday(site, batch, 20);
         repeated(visitor, link(codes.get(20)));
         visitor.sees(site.item("UNKNOWN"), "UNKNOWN", "no brand registered it here.", "没有品牌在此登记过");
         String code = codes.get(3)[2];
@@ -160,7 +164,7 @@ class ReaderPageIT {
                         "UNAVAILABLE",
                         "We cannot check right now. This says nothing",
                         "这不代表商品有问题"));
-        visitor.sees(link(codes.get(3)), "OPEN", "One check is still open.", "尚有一项未核对");
+        visitor.sees(link(codes.get(3)), "OPEN", "No sale or recall is on record.", "没有售出或召回记录");
         System.out.println(
                 "consumer page: CANCELLED, REPEATED, UNKNOWN, MISTYPED, RETIRED, UNAVAILABLE by their causes");
     }
@@ -176,16 +180,46 @@ class ReaderPageIT {
         Reader.in(3).asks("HEAD", page);
         Reader.in(4).asks("GET", page, "Sec-Purpose: prefetch");
         Reader.in(5).asks("GET", page + "?region=DE-HH");
-        assertThat(Deadline.await(SHOWN_WITHIN, () -> checks(page) == 2))
-                .as("two people checked, not %s", checks(page))
+        assertThat(Deadline.await(SHOWN_WITHIN, () -> checks(page) == 6 + 2))
+                .as("two more people checked, not %s in all", checks(page))
                 .isTrue();
         assertThat(state(page)).isEqualTo("OPEN");
         for (int n = 6; n <= 9; n++) {
             assertThat(Reader.in(n).asks("GET", page + "?region=" + (n % 2 == 0 ? "SE-AB" : "DE-BY")))
                     .startsWith("HTTP/1.1 200");
         }
-        visitor.sees(page, "REPEATED", "Checked before: 6 times in 3 regions, first in", "已在3个地区核验6次");
+        visitor.sees(page, "REPEATED", "checked this code: 12 times in 3 regions since", "在3个地区共12次");
         assertThat(visitor.text()).doesNotContain("127.0.");
+    }
+
+    @Test
+    void aTypedCityGivesItsAnswerOrItsQuestionInSight() {
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                new Browser.NewContextOptions().setViewportSize(320, 640).setLocale("en"))) {
+            Page page = context.newPage();
+            Map.of(
+                            "Hamburg",
+                            "headline",
+                            "广州",
+                            "headline",
+                            "Valencia",
+                            "candidates",
+                            "Qqqqqq",
+                            "place-nothing",
+                            "Germany",
+                            "region")
+                    .forEach((city, part) -> {
+                        page.navigate(site.item("OPEN"));
+                        page.getByTestId("offer").fill(city);
+                        page.getByTestId("offer-go").click();
+                        page.waitForURL(Pattern.compile("#(top|place)$"));
+                        PlaywrightAssertions.assertThat(page.getByTestId(part)).isInViewport();
+                    });
+            page.navigate(site.item("REPEATED"));
+            page.getByTestId("report-now").click();
+            PlaywrightAssertions.assertThat(page.getByTestId("step-1")).isVisible();
+        }
     }
 
     @Test
@@ -221,7 +255,6 @@ class ReaderPageIT {
             page.getByTestId("check-place").click();
             page.getByTestId("city").fill("Hamburg");
             page.getByTestId("city-go").click();
-            page.getByTestId("candidates").locator("a").first().click();
             assertThat(page.getByTestId("verdict").getAttribute("data-state")).isEqualTo("MATCH");
             page.navigate(site.item("OPEN"));
             page.getByTestId("check-place").click();
@@ -233,7 +266,8 @@ class ReaderPageIT {
             page.getByTestId("compare-start").click();
             page.getByTestId("compare-same").click();
             page.getByTestId("compare-differs").click();
-            assertThat(page.getByTestId("compare-end").isVisible()).isTrue();
+            page.getByTestId("report-difference").click();
+            assertThat(page.getByTestId("step-2").innerText()).contains("does not look like the photo");
         }
         assertThat(sent).hasSizeGreaterThan(10);
         assertThat(sent).anyMatch(request -> request.contains("/static/region-cells.txt"));

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** Finds cities offline, by name or by coordinates (GeoNames, CC-BY; see places-licence.txt). The data are loaded at the first use. */
 public final class Cities {
     private static final int FOUND_MAX = 8;
+    private static final int DOMINANT_FACTOR = 10;
+    private static final int DOMINANT_INHABITANTS_MIN = 100_000;
     private static final int CELLS_PER_DEGREE = 4;
     private static final double KILOMETRES_MAX = 60;
     private static final double KILOMETRES_PER_DEGREE = 111.2;
@@ -92,6 +94,22 @@ public final class Cities {
         return regions.size() == 1 && !regions.getFirst().isEmpty()
                 ? Optional.of(regions.getFirst())
                 : Optional.empty();
+    }
+
+    /** The region of a large city with this whole name, if it has ten times the inhabitants of each namesake in another region. */
+    public static Optional<String> dominantRegion(String typed) {
+        List<Integer> found = Indexed.NAMES.find(typed);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        int people = Indexed.NAMES.inhabitants(found.getFirst());
+        String region = Loaded.ALL.get(found.getFirst()).city().region();
+        boolean rivalled = found.stream()
+                .filter(other -> !Loaded.ALL.get(other).city().region().equals(region))
+                .anyMatch(other -> Indexed.NAMES.inhabitants(other) > people / DOMINANT_FACTOR);
+        return rivalled || people < DOMINANT_INHABITANTS_MIN || region.isEmpty()
+                ? Optional.empty()
+                : Optional.of(region);
     }
 
     private static Stream<Entry> all(String typed) {

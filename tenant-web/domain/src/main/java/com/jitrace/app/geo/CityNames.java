@@ -54,6 +54,10 @@ final class CityNames {
                 .toList();
     }
 
+    int inhabitants(int city) {
+        return inhabitants[city];
+    }
+
     private static IntStream cities(long[] sorted, long key) {
         int first = -Arrays.binarySearch(sorted, key - 1) - 1;
         return Arrays.stream(sorted, first, sorted.length)

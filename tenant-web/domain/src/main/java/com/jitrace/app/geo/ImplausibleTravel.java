@@ -63,10 +63,14 @@ public final class ImplausibleTravel {
             return Optional.empty();
         }
         long millis = Math.abs(second.at() - first.at());
-        return Cities.centre(first.region())
-                .flatMap(one -> Cities.centre(second.region()).map(other -> kilometres(one, other)))
+        return kilometres(first.region(), second.region())
                 .filter(km -> km - REGIONS_KM > SPEED_KMH_MAX * (millis + CLOCKS_MILLIS) / HOUR_MILLIS)
                 .map(km -> new Jump(from, to, Math.round(km), millis / MINUTE_MILLIS));
+    }
+
+    /** The distance between the middles of two ISO 3166-2 regions; empty if one has no known city. */
+    public static Optional<Double> kilometres(String region, String otherRegion) {
+        return Cities.centre(region).flatMap(one -> Cities.centre(otherRegion).map(other -> kilometres(one, other)));
     }
 
     /** The distance along a great circle. */

@@ -119,6 +119,14 @@ public final class Regions {
                 .findFirst();
     }
 
+    /** The country (ISO 3166-1) that a user typed, by its code or its name. */
+    public static Optional<String> readCountry(String typed) {
+        String code = typed.strip().toUpperCase(Locale.ROOT);
+        return NAMES.keySet().stream().anyMatch(region -> region.startsWith(code + "-"))
+                ? Optional.of(code)
+                : countryNamed(typed);
+    }
+
     /** The region code in upper case, if the text has the form of one. */
     public static Optional<String> code(String text) {
         String code = text.trim().toUpperCase(Locale.ROOT);

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -12,6 +13,7 @@ import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Observe;
 import com.jitrace.chain.entry.Place;
 import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,12 +28,14 @@ public class ClaimingItems {
     private final OwnerRelay relay;
     private final CodeLookup codes;
     private final Commitments commitments;
+    private final Events events;
 
     @Inject
-    ClaimingItems(OwnerRelay relay, CodeLookup codes, Commitments commitments) {
+    ClaimingItems(OwnerRelay relay, CodeLookup codes, Commitments commitments, Events events) {
         this.relay = relay;
         this.codes = codes;
         this.commitments = commitments;
+        this.events = events;
     }
 
     /** Why no claim of this item can succeed. A recall is no reason: the owner is the one whom it must reach. */
@@ -86,7 +90,14 @@ public class ClaimingItems {
                                 claim,
                                 () -> sold
                                         ? List.of(claim)
-                                        : List.of(observed(session, item, purchase.orElseThrow()), claim))));
+                                        : withPurchase(session, item, purchase.orElseThrow(), claim))));
+    }
+
+    /** The statements for an item whose sale no shop recorded. The brand hears of it if the place does not fit. */
+    private List<Statement> withPurchase(Session session, OwnableItem item, Purchase purchase, Claim claim) {
+        RegisteredFarAway.of(item.checked(), item.sequence(), purchase.region())
+                .ifPresent(far -> events.publish(session, far));
+        return List.of(observed(session, item, purchase), claim);
     }
 
     /** A claim has no place. An observation in the same batch has one, and each released validator accepts it. */

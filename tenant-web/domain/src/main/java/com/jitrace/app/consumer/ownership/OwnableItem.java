@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.sync.readmodel.Owner;
@@ -13,10 +14,11 @@ import java.util.regex.Pattern;
 /**
  * An issued item as the record shows it now.
  *
+ * @param checked the item with its way, as its checks are counted
  * @param chain id of the chain, which each signature names
  * @param brandParty the party that carries the owner's statements
  */
-public record OwnableItem(Verdict verdict, IssuedItem issued, String chain, String brandParty) {
+public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checked, String chain, String brandParty) {
     private static final Pattern SIGNATURE = Pattern.compile("[A-Za-z0-9+/]{85}[AQgw]==");
 
     public ItemName name() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -29,7 +30,8 @@ public class OwnableItems {
 
     /** Empty if no brand issued the code; throws if the record is out of reach. */
     public Optional<OwnableItem> find(String code) {
-        Verdict verdict = verifying.verify(code);
+        ProvableVerdict found = verifying.look(code);
+        Verdict verdict = found.verdict();
         if (verdict.state() == State.UNAVAILABLE) {
             throw new IllegalStateException("the record is out of reach; the log has the reason");
         }
@@ -37,6 +39,7 @@ public class OwnableItems {
                 .map(item -> new OwnableItem(
                         verdict,
                         item,
+                        found.checked().orElseThrow(),
                         proving.chainId(),
                         organisations
                                 .findParty(item.brand(), item.brand())

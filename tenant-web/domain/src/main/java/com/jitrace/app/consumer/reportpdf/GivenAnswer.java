@@ -13,13 +13,14 @@ import jakarta.json.JsonString;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The texts of a stored verdict in one language.
  *
  * @param texts by name: state, colour, label, headline, advice, product, brand, domain, code, place, reference
  * @param checks the questions with their answers, in the order of the page
- * @param notes the age of the record, and what was on its way to the chain
+ * @param notes further facts of a sale, the age of the record, and what was on its way to the chain
  * @param checkedAt milliseconds since 1970, UTC
  */
 record GivenAnswer(Map<String, String> texts, List<Check> checks, List<String> notes, long checkedAt) {
@@ -58,9 +59,10 @@ record GivenAnswer(Map<String, String> texts, List<Check> checks, List<String> n
         return new GivenAnswer(
                 texts,
                 verdict.reasons().stream()
-                        .map(reason -> new Check(reason.answer().name(), wording.why(reason)))
+                        .map(reason -> new Check(wording.answer(reason).name(), wording.why(reason)))
                         .toList(),
-                wording.notes(),
+                Stream.concat(wording.aboutTheSale().stream(), wording.notes().stream())
+                        .toList(),
                 verdict.record().checkedAt());
     }
 

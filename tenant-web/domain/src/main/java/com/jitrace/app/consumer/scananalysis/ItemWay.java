@@ -28,7 +28,18 @@ public record ItemWay(
 
     /** Whether an ISO 3166-2 region is in the territory. */
     public boolean covers(String region) {
-        return territory.contains("*") || territory.contains(region) || territory.contains(region.substring(0, 2));
+        return covers(territory, region);
+    }
+
+    /** The same for any regions and countries, or "*". */
+    public static boolean covers(Set<String> places, String region) {
+        return places.contains("*") || places.contains(region) || places.contains(region.substring(0, 2));
+    }
+
+    /** Whether an ISO 3166-2 region is in the country of the last entry, or of a part of the territory. */
+    public boolean isInCountryOf(String region) {
+        String country = region.substring(0, 2);
+        return lastRegion.startsWith(country) || territory.stream().anyMatch(place -> place.startsWith(country));
     }
 
     /** Whether the item has left its partner's channel if it is offered in this ISO 3166-2 region. */

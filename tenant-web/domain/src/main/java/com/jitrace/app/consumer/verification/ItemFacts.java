@@ -11,6 +11,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Owner;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the record says of an item, before it is compared with the consumer's place.
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param retired whether every licence of the brand has ended
  * @param inside the parts that the brand shows to everyone
  * @param way who has the item and where it may be offered
+ * @param markets the regions and countries in which the brand has the product sold by anybody
  * @param history how often and from where the code was checked
  */
 record ItemFacts(
@@ -32,6 +34,7 @@ record ItemFacts(
         Optional<Verdict.Sale> sale,
         Optional<Verdict.Recall> recall,
         ItemWay way,
+        Set<String> markets,
         History history,
         Verdict.Record record) {
     String status() {
@@ -61,6 +64,15 @@ record ItemFacts(
         return !lastRegion().isEmpty() || !way.territory().isEmpty();
     }
 
+    /** Whether goods can reach this ISO 3166-2 region from the item's channel in ordinary ways: it is in the same country, or one of the brand's markets. */
+    boolean isWithinReach(String region) {
+        return way.isInCountryOf(region) || ItemWay.covers(markets, region);
+    }
+
+    int checksSinceSale() {
+        return history.checksSince(saleLeaf());
+    }
+
     /** The log index of the entry by which the item became sold; 0 when it is not sold. */
     long saleLeaf() {
         return !status().equals(ItemState.SOLD)
@@ -80,6 +92,6 @@ record ItemFacts(
 
     Verdict.Standing standing() {
         return new Verdict.Standing(
-                status(), lot, history.checks(), history.regions().size(), history.firstMonth());
+                status(), lot, history.checks(), history.regions().size(), history.firstMonth(), checksSinceSale());
     }
 }

@@ -47,6 +47,12 @@ public class ItemFactsReader {
         ItemState state = model.state(session, item.ref(), item.index());
         Cursor cursor = model.cursor(session);
         KnownRights.Rights inForce = rights.at(session, item.brand(), cursor);
+        Territories territories = new Territories(
+                brandParty,
+                item.productId(),
+                product.map(Product::sheet),
+                inForce.authorisations(),
+                cursor.blockTime());
         return new ItemFacts(
                 state,
                 history.lot(session, state.lot()),
@@ -59,13 +65,8 @@ public class ItemFactsReader {
                         .orElse(List.of()),
                 history.sale(session, journey, state.status()),
                 history.recall(session, item, product, state),
-                new Territories(
-                                brandParty,
-                                item.productId(),
-                                product.map(Product::sheet),
-                                inForce.authorisations(),
-                                cursor.blockTime())
-                        .wayOf(state, journey, new MissingGoods(session).contains(item.ref(), item.index(), state)),
+                territories.wayOf(state, journey, new MissingGoods(session).contains(item.ref(), item.index(), state)),
+                territories.markets(),
                 new Histories(session).of(item.ref(), item.index(), now),
                 freshness.of(session, item, state, cursor, now));
     }

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.verification.Verdict.Reason;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -65,10 +66,16 @@ public final class Samples {
                                 ""))
                         : Optional.empty(),
                 !checked ? "" : state == State.MATCH ? REGION : ELSEWHERE,
-                state == State.REPEATED
-                        ? new Verdict.Standing("released", "", CHECKS, REGIONS, month)
-                        : Verdict.Standing.NONE,
+                standing(state, month),
                 new Verdict.Record(0, 0, now, List.of()));
+    }
+
+    private static Verdict.Standing standing(State state, String month) {
+        return switch (state) {
+            case REPEATED -> new Verdict.Standing(ItemState.RELEASED, "", CHECKS, REGIONS, month, 0);
+            case SOLD -> new Verdict.Standing(ItemState.SOLD, "", 1, 1, month, 1);
+            default -> Verdict.Standing.NONE;
+        };
     }
 
     private static List<Reason> reasons(State state) {

@@ -30,7 +30,7 @@ record Territories(
                 .map(step -> step.event().region())
                 .filter(region -> !region.isEmpty())
                 .reduce("", (earlier, later) -> later);
-        Set<String> territory = withPartner ? ofPartner(holder) : ofBrand();
+        Set<String> territory = withPartner ? ofPartner(holder) : markets();
         boolean ended =
                 withPartner && inForce().noneMatch(auth -> auth.toParty().equals(holder));
         return new ItemWay(holder, withPartner, lastRegion, territory, missing, ended);
@@ -45,8 +45,8 @@ record Territories(
         return selling.isEmpty() ? regions(own.stream()) : selling;
     }
 
-    /** The record does not say to whom an item at the brand will go, so each seller's region fits, and each vendor's. */
-    private Set<String> ofBrand() {
+    /** The regions of all sellers and vendors. They are the territory of an item at the brand, because the record does not say to whom it will go. */
+    Set<String> markets() {
         Set<String> all =
                 new HashSet<>(regions(inForce().filter(auth -> auth.allows("sell", time) && auth.covers(productId))));
         sheet.ifPresent(data -> data.vendors().forEach(vendor -> all.add(vendor.region())));

@@ -146,10 +146,14 @@ public record Verdict(
      * @param checks how often the code was checked
      * @param regions number of different regions that were chosen
      * @param firstMonth month of the first check, ISO 8601, or ""
+     * @param checksSinceSale 0 for an item that is not sold
      */
-    public record Standing(String status, String lot, int checks, int regions, String firstMonth) {
+    public record Standing(String status, String lot, int checks, int regions, String firstMonth, int checksSinceSale) {
+        /** From this number on, checks are more than a buyer and a few friends make. */
+        static final int MANY_CHECKS = 6;
+
         /** For a verdict without an item. */
-        public static final Standing NONE = new Standing("", "", 0, 0, "");
+        public static final Standing NONE = new Standing("", "", 0, 0, "", 0);
     }
 
     /**
@@ -206,6 +210,11 @@ public record Verdict(
 
     public Optional<Owner> owner() {
         return Owner.of(events());
+    }
+
+    /** Whether the item counts as sold only because a buyer registered it. */
+    public boolean isSoldByBuyersWord() {
+        return sale.isPresent() && Owner.isSaleUnrecorded(events());
     }
 
     /** Whether one of the reasons has this detail. */

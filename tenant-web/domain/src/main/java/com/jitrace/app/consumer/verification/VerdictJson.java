@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -24,7 +25,7 @@ public final class VerdictJson {
                 .add("brand", verdict.brand())
                 .add("reasons", reasons(verdict))
                 .add("journey", journey(verdict))
-                .add("checks", checks(verdict.standing()))
+                .add("checks", checks(verdict))
                 .add("waiting", JsonFactory.array(verdict.record().waiting()))
                 .add("checkedAt", verdict.record().checkedAt())
                 .add(
@@ -126,11 +127,13 @@ public final class VerdictJson {
     }
 
     /** How often the code was checked, without the times of the checks. */
-    private static JsonObjectBuilder checks(Verdict.Standing standing) {
-        return JsonFactory.object()
+    private static JsonObjectBuilder checks(Verdict verdict) {
+        Verdict.Standing standing = verdict.standing();
+        JsonObjectBuilder json = JsonFactory.object()
                 .add("count", standing.checks())
                 .add("regions", standing.regions())
                 .add("firstMonth", standing.firstMonth());
+        return standing.status().equals(ItemState.SOLD) ? json.add("sinceSale", standing.checksSinceSale()) : json;
     }
 
     private static JsonArrayBuilder journey(Verdict verdict) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.Level;
+import com.jitrace.app.consumer.scananalysis.Mark;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
@@ -21,6 +22,25 @@ record VerdictRules(State state, List<Reason> reasons) {
     /** A part inside is held back because of its quality. */
     static final String PART_HELD = "status.part-held";
 
+    static final String MISSING = "status.missing";
+    static final String PARTNER_ENDED = "status.partner-ended";
+    static final String CONSUMED = "status.consumed";
+    static final String SOLD = "status.sold";
+
+    /** The place is outside the item's way, but goods get there in ordinary ways too. */
+    static final String OTHER_REGION = "place.other-region";
+
+    static final String QUIET = "history.quiet";
+    static final String AFTER_SALE = "history.after-sale";
+    static final String REPEATED = "history.repeated";
+    static final String SECOND_CLAIMS = "history.second-claims";
+    static final String WIDESPREAD = "history.widespread";
+    static final String COPIED = "history.copied";
+    static final String SHOWN_IN_PUBLIC = "history.public";
+
+    /** From this number on, the page says that several people had the hidden code. */
+    private static final int SEVERAL_CLAIMS = 2;
+
     static VerdictRules of(ItemFacts facts, Optional<String> region) {
         Reason issued = new Reason(Question.ISSUED, Answer.FITS, "", "");
         List<Reason> reasons = List.of(issued, status(facts), place(facts, region), history(facts));
@@ -39,7 +59,9 @@ record VerdictRules(State state, List<Reason> reasons) {
             return State.CANCELLED;
         } else if (facts.status().equals(ItemState.ISSUED) || facts.status().isEmpty()) {
             return State.NOT_RELEASED;
-        } else if (facts.status().equals(ItemState.CONSUMED) || has(reasons, Question.PLACE, Answer.DIFFERS)) {
+        } else if (facts.status().equals(ItemState.CONSUMED)
+                || facts.way().missing()
+                || has(reasons, Question.PLACE, Answer.DIFFERS)) {
             return State.MISMATCH;
         } else if (facts.status().equals(ItemState.SOLD)) {
             return State.SOLD;
@@ -63,6 +85,9 @@ record VerdictRules(State state, List<Reason> reasons) {
         if (facts.retired()) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, "status.retired", "");
         }
+        if (facts.way().missing()) {
+            return new Reason(Question.STATUS, Answer.DIFFERS, MISSING, "");
+        }
         return switch (facts.status()) {
             case ItemState.RELEASED ->
                 facts.record().isStale()
@@ -72,25 +97,27 @@ record VerdictRules(State state, List<Reason> reasons) {
                                 "status.stale",
                                 String.valueOf(facts.record().ageMinutes()))
                         : released(facts);
-            case ItemState.SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, "status.sold", "");
+            case ItemState.SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, SOLD, "");
             case ItemState.CANCELLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.cancelled", "");
-            case ItemState.CONSUMED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.consumed", "");
+            case ItemState.CONSUMED -> new Reason(Question.STATUS, Answer.DIFFERS, CONSUMED, "");
             case ItemState.DESTROYED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.destroyed", "");
             default -> new Reason(Question.STATUS, Answer.DIFFERS, "status.issued", "");
         };
     }
 
-    /** The status fits only while all shown parts are in order. */
+    /** The status fits only while all shown parts are in order and the holder is authorised. */
     private static Reason released(ItemFacts facts) {
         if (facts.isInside(ShownPart.Condition.RECALLED)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_RECALLED, "");
         } else if (facts.isInside(ShownPart.Condition.HELD)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, PART_HELD, "");
+        } else if (facts.way().partnerEnded()) {
+            return new Reason(Question.STATUS, Answer.NOT_CHECKED, PARTNER_ENDED, "");
         }
         return new Reason(Question.STATUS, Answer.FITS, "status.released", "");
     }
 
-    /** The place fits where the item was last recorded or sold and, before a sale, in the territory of its holder. */
+    /** The place fits where the item was last recorded or sold and, before a sale, in the territory of its holder. A sold item may be anywhere. */
     private static Reason place(ItemFacts facts, Optional<String> region) {
         String last = facts.lastRegion();
         if (facts.owner().isPresent()) {
@@ -102,23 +129,44 @@ record VerdictRules(State state, List<Reason> reasons) {
         if (region.get().equals(last)) {
             return new Reason(Question.PLACE, Answer.FITS, "place.fits", last);
         }
-        if (facts.sale().isEmpty() && facts.way().covers(region.get())) {
+        if (facts.sale().isPresent()) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.sold-elsewhere", last);
+        }
+        if (facts.way().covers(region.get())) {
             return new Reason(Question.PLACE, Answer.FITS, "place.market", region.get());
         }
         if (!facts.saysWhere()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.nothing-recorded", "");
         }
-        return facts.sale().isPresent()
-                ? new Reason(Question.PLACE, Answer.DIFFERS, "place.sold-elsewhere", last)
-                : new Reason(Question.PLACE, Answer.DIFFERS, "place.elsewhere", last);
+        return new Reason(
+                Question.PLACE,
+                Answer.DIFFERS,
+                facts.isWithinReach(region.get()) ? OTHER_REGION : "place.elsewhere",
+                last);
     }
 
-    /** The answer depends only on earlier checks and is the same for every consumer; it does not tell when they were made. */
+    /** The answer depends only on earlier checks and the brand's mark. It is the same for every consumer, and does not show the level ALERT. */
     private static Reason history(ItemFacts facts) {
+        Mark mark = facts.history().mark();
         Score score = facts.history().score();
-        return score.level() == Level.AMBER || score.level() == Level.RED
-                ? new Reason(
-                        Question.HISTORY, Answer.DIFFERS, "history.repeated", String.valueOf(Math.round(score.total())))
-                : new Reason(Question.HISTORY, Answer.FITS, "history.quiet", "");
+        String points = String.valueOf(Math.round(score.total()));
+        if (mark == Mark.COPIED) {
+            return new Reason(Question.HISTORY, Answer.DIFFERS, COPIED, "");
+        } else if (mark == Mark.SHOWN_IN_PUBLIC) {
+            return new Reason(Question.HISTORY, Answer.NOT_CHECKED, SHOWN_IN_PUBLIC, "");
+        } else if (score.level() == Level.RED) {
+            return new Reason(Question.HISTORY, Answer.DIFFERS, WIDESPREAD, points);
+        } else if (score.level() == Level.AMBER) {
+            return new Reason(
+                    Question.HISTORY,
+                    Answer.DIFFERS,
+                    score.secondClaims() >= SEVERAL_CLAIMS ? SECOND_CLAIMS : REPEATED,
+                    points);
+        } else if (mark == Mark.EXPLAINED) {
+            return new Reason(Question.HISTORY, Answer.FITS, "history.explained", "");
+        }
+        return facts.checksSinceSale() >= Verdict.Standing.MANY_CHECKS
+                ? new Reason(Question.HISTORY, Answer.DIFFERS, AFTER_SALE, String.valueOf(facts.checksSinceSale()))
+                : new Reason(Question.HISTORY, Answer.FITS, QUIET, "");
     }
 }

@@ -34,10 +34,15 @@ public class Verifying {
 
     /** The verdict without a place, and without counting a check. */
     public Verdict verify(String code) {
-        return answer(Optional.empty(), code, Optional.empty(), false).verdict();
+        return look(code).verdict();
     }
 
-    /** The same with the input for a proof, which is read in the transaction of the verdict. */
+    /** The same together with the item as its checks are counted. */
+    public ProvableVerdict look(String code) {
+        return answer(Optional.empty(), code, Optional.empty(), false);
+    }
+
+    /** A consumer's verdict with the input for a proof, which is read in the transaction of the verdict. */
     public ProvableVerdict checkToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
         return counted(answer(gtin, typed, region, true), region, visit);
     }

@@ -15,34 +15,32 @@ import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** The texts of a verdict in one language, for pages and JSON. */
 public record Wording(Verdict verdict, Texts text) {
-    private static final Map<State, String> COLOURS = Map.ofEntries(
-            Map.entry(State.RECALLED, "red"),
-            Map.entry(State.STOLEN, "red"),
-            Map.entry(State.UNKNOWN, "red"),
-            Map.entry(State.CANCELLED, "red"),
-            Map.entry(State.NOT_RELEASED, "red"),
-            Map.entry(State.MISMATCH, "amber"),
-            Map.entry(State.SOLD, "amber"),
-            Map.entry(State.REPEATED, "amber"),
-            Map.entry(State.OPEN, "blue"),
-            Map.entry(State.MATCH, "green"),
-            Map.entry(State.YOURS, "green"),
-            Map.entry(State.RETIRED, "grey"),
-            Map.entry(State.MISTYPED, "grey"),
-            Map.entry(State.UNAVAILABLE, "grey"));
-
     /** red, amber, green, blue or grey. */
     public String colour() {
-        return COLOURS.getOrDefault(verdict.state(), "grey");
+        return variant().colour();
     }
 
-    /** The name of the state. */
+    /** A few words above the headline: those of the variant, or else the name of the state. */
     public String label() {
-        return text.say("verdict." + verdict.state() + ".label");
+        String own = "verdict." + variant().key().replace(".oneplace", "") + ".label";
+        return text.say(text.has(own) ? own : "verdict." + verdict.state() + ".label");
+    }
+
+    /** Whether nothing speaks against the item, although the answer is not green. */
+    public boolean isReassuring() {
+        return List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD).contains(variant());
+    }
+
+    /** Whether the consumer's place is all that a green answer lacks. */
+    public boolean isOnlyPlaceOpen() {
+        return variant().equals(Variant.ON_RECORD);
+    }
+
+    public boolean isMeantForOtherRegion() {
+        return variant().equals(Variant.OTHER_REGION);
     }
 
     /** Notes about an announced recovery, uncertified acts and, if it matters, the age of the record. */
@@ -66,76 +64,70 @@ public record Wording(Verdict verdict, Texts text) {
         return notes;
     }
 
-    /**
-     * The first sentence. Soon after a sale it addresses the buyer, who is the most likely person to scan the code; otherwise it describes the code.
-     */
+    /** The first sentence. */
     public String headline() {
-        return isJustSold() ? text.say("verdict.SOLD.fresh.head") : recorded();
+        return text.say("verdict." + variant().key() + ".head", values(variant()));
     }
 
-    /** What the record says of the code, the same for every consumer. */
+    /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
     public String recorded() {
-        return text.say("verdict." + variant() + ".head", values());
-    }
-
-    /** The second part: at most one more sentence and one instruction. */
-    public String advice() {
-        return isJustSold()
-                ? text.say("verdict.SOLD.fresh.text", recorded())
-                : text.say("verdict." + variant() + ".text", values());
-    }
-
-    private boolean isJustSold() {
         return verdict.state() == State.SOLD
-                && verdict.owner().isEmpty()
-                && verdict.sale()
-                        .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
-                        .isPresent();
+                ? text.say("verdict." + Variant.ofSale(verdict).key() + ".head", sale())
+                : headline();
     }
 
-    private String variant() {
-        return switch (verdict.state()) {
-            case SOLD -> verdict.sale().isEmpty() ? "SOLD.owned" : cityOfSale().isEmpty() ? "SOLD.nocity" : "SOLD";
-            case REPEATED -> verdict.standing().regions() < 2 ? "REPEATED.oneplace" : "REPEATED";
-            case OPEN -> open();
-            default -> verdict.state().name();
-        };
-    }
-
-    /** The text for OPEN; it asks for the consumer's place only when none was given. */
-    private String open() {
-        if (verdict.record().isStale()) {
-            return "OPEN.stale";
-        } else if (verdict.isSaid(VerdictRules.PART_RECALLED)) {
-            return "OPEN.part-recalled";
-        } else if (verdict.isSaid(VerdictRules.PART_HELD)) {
-            return "OPEN.part-held";
+    /** The second part: what this means, and what to do. */
+    public String advice() {
+        Variant variant = variant();
+        if (verdict.state() != State.SOLD) {
+            return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values(variant));
+        } else if (variant.isAboutChecks()) {
+            return text.say(
+                    variant.equals(Variant.SHOWN_IN_PUBLIC) ? "verdict.SOLD.public.text" : "verdict.SOLD.doubted.text",
+                    recorded());
         }
-        return verdict.place().isEmpty() ? "OPEN" : "OPEN.noplace";
+        return text.say("verdict." + variant.key() + ".text", recorded());
     }
 
-    private String cityOfSale() {
-        return verdict.sale()
-                .filter(sale -> !Regions.isCalled(sale.region(), sale.city()))
-                .map(Verdict.Sale::city)
-                .orElse("");
+    /** Further facts of a sale: who stated it, and how often the code was checked since, unless the headline says that. */
+    public List<String> aboutTheSale() {
+        List<String> facts = new ArrayList<>();
+        if (verdict.state() == State.SOLD && verdict.isSoldByBuyersWord()) {
+            facts.add(text.say("sale.unrecorded"));
+        }
+        if (verdict.state() == State.SOLD && !variant().equals(Variant.OFTEN_SINCE_SALE)) {
+            facts.add(text.say("sale.checks", verdict.standing().checksSinceSale()));
+        }
+        return facts;
     }
 
-    private Object[] values() {
+    private Variant variant() {
+        return Variant.of(verdict);
+    }
+
+    private Object[] values(Variant variant) {
+        if (variant.isAboutChecks()) {
+            return repeated(verdict.standing());
+        }
         return switch (verdict.state()) {
             case SOLD ->
-                verdict.sale()
-                        .map(sale -> new Object[] {day(LocalDate.parse(sale.day())), sale.city(), place(sale.region())})
-                        .orElseGet(() -> new Object[] {"", "", ""});
+                variant.equals(Variant.OFTEN_SINCE_SALE)
+                        ? new Object[] {verdict.standing().checksSinceSale()}
+                        : sale();
             case RECALLED ->
                 verdict.recall()
                         .map(recall -> recall(recall.in(text.language())))
                         .orElseGet(() -> new Object[] {"", "", ""});
-            case REPEATED -> repeated(verdict.standing());
-            case MISMATCH -> new Object[] {mismatch()};
+            case MISMATCH -> new Object[] {mismatch(), verdict.brand(), place(verdict.place())};
             case OPEN -> new Object[] {verdict.brand(), verdict.record().ageMinutes()};
             default -> new Object[] {verdict.brand(), verdict.fitting()};
         };
+    }
+
+    private Object[] sale() {
+        return verdict.sale()
+                .map(sale -> new Object[] {day(LocalDate.parse(sale.day())), sale.city(), place(sale.region())})
+                .orElseGet(() -> new Object[] {"", "", ""});
     }
 
     private Object[] recall(Verdict.Recall recall) {
@@ -148,7 +140,7 @@ public record Wording(Verdict verdict, Texts text) {
 
     private Object[] repeated(Verdict.Standing standing) {
         String month = standing.firstMonth().isEmpty() ? "" : month(YearMonth.parse(standing.firstMonth()));
-        return new Object[] {standing.checks(), standing.regions(), month};
+        return new Object[] {standing.checks(), standing.regions(), month, verdict.brand()};
     }
 
     private String mismatch() {
@@ -196,21 +188,32 @@ public record Wording(Verdict verdict, Texts text) {
         return Owner.purchases(verdict.events()).contains(step.event());
     }
 
+    /** The answer as it is marked. A fresh sale is what its buyer expects, so it gets no cross. */
+    public Verdict.Answer answer(Verdict.Reason reason) {
+        return reason.detail().equals(VerdictRules.SOLD) && isReassuring() ? Verdict.Answer.FITS : reason.answer();
+    }
+
     /** A question's answer as a sentence. */
     public String why(Verdict.Reason reason) {
         return switch (reason.question()) {
             case ISSUED -> text.say("why.issued", verdict.brand());
             case STATUS -> text.say("why." + reason.detail(), reason.argument());
             case PLACE ->
-                reason.detail().equals("place.elsewhere") && reason.argument().isEmpty()
+                reason.answer() == Verdict.Answer.DIFFERS && reason.argument().isEmpty()
                         ? text.say("why.place.no-market", place(verdict.place()))
                         : text.say("why." + reason.detail(), place(verdict.place()), place(reason.argument()));
-            case HISTORY ->
-                text.say(
-                        "why." + reason.detail(),
-                        verdict.standing().checks(),
-                        verdict.standing().regions());
+            case HISTORY -> history(reason.detail(), verdict.standing());
         };
+    }
+
+    /** Many checks are stated as a plain number, also where they are no warning. */
+    private String history(String detail, Verdict.Standing standing) {
+        boolean many = detail.equals(VerdictRules.QUIET) && standing.checks() >= Verdict.Standing.MANY_CHECKS;
+        return text.say(
+                "why." + (many ? VerdictRules.REPEATED : detail),
+                standing.checks(),
+                standing.regions(),
+                standing.checksSinceSale());
     }
 
     /** A region's name with its country, or "". */

@@ -48,7 +48,7 @@ public record ProductData(
      * An authorised vendor with its place.
      *
      * @param name up to 120 characters
-     * @param region ISO 3166-2, like FR-ARA
+     * @param region ISO 3166-2, like FR-ARA; for an online shop that delivers to a whole country ISO 3166-1, like CN
      * @param city up to 80 characters, may be ""
      * @param link https address up to 300 characters, may be ""
      */
@@ -56,7 +56,7 @@ public record ProductData(
         public static final int NAME_CHARACTERS_MAX = 120;
         public static final int CITY_CHARACTERS_MAX = 80;
         public static final int LINK_CHARACTERS_MAX = 300;
-        private static final Pattern REGION = Pattern.compile("[A-Z]{2}-[A-Z0-9]{1,3}");
+        private static final Pattern REGION = Pattern.compile("[A-Z]{2}(-[A-Z0-9]{1,3})?");
         private static final Pattern LINK = Pattern.compile("https://[^\\s\"<>]{3,292}");
 
         public Vendor {
@@ -65,7 +65,7 @@ public record ProductData(
                         "a vendor's name has 1 to " + NAME_CHARACTERS_MAX + " characters: " + name);
             }
             if (!REGION.matcher(region).matches()) {
-                throw new IllegalArgumentException("a vendor's region is an ISO 3166-2 code: " + region);
+                throw new IllegalArgumentException("a vendor's region is an ISO 3166 code: " + region);
             }
             if (city.length() > CITY_CHARACTERS_MAX) {
                 throw new IllegalArgumentException("a city has up to " + CITY_CHARACTERS_MAX + " characters: " + city);
@@ -73,6 +73,10 @@ public record ProductData(
             if (!link.isEmpty() && !LINK.matcher(link).matches()) {
                 throw new IllegalArgumentException("a vendor's link starts with https://: " + link);
             }
+        }
+
+        public boolean isNationwide() {
+            return !region.contains("-");
         }
 
         CanonicalJson json() {

@@ -1,12 +1,13 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.geo.Regions;
 import com.jitrace.spi.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -136,10 +137,11 @@ public record ProductForm(
     }
 
     private static List<ProductData.Vendor> read(Vendor vendor) {
+        Optional<String> place = Regions.code(vendor.region()).or(() -> Regions.readCountry(vendor.region()));
         try {
             return List.of(new ProductData.Vendor(
                     vendor.name().strip(),
-                    vendor.region().strip().toUpperCase(Locale.ROOT),
+                    place.orElse(""),
                     vendor.city().strip(),
                     vendor.link().strip()));
         } catch (IllegalArgumentException bad) {

@@ -109,6 +109,14 @@ final class BatchCodes {
         return sha256.digest(code(index).value().getBytes(StandardCharsets.US_ASCII));
     }
 
+    /** Whether the typed text has the length and the check symbol of a hidden code. */
+    static boolean isInnerForm(String typed) {
+        String text = CrockfordBase32.tidy(typed);
+        return text.length() == INNER_SYMBOLS + 1
+                && text.chars().allMatch(symbol -> CrockfordBase32.value((char) symbol) != CrockfordBase32.NONE)
+                && CrockfordBase32.check(text.substring(0, INNER_SYMBOLS)) == text.charAt(INNER_SYMBOLS);
+    }
+
     /** The hidden code of item i: 12 symbols and a check symbol. */
     String inner(int index) {
         return inner(code(index));

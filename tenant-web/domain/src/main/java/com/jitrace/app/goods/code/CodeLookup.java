@@ -137,6 +137,11 @@ public class CodeLookup {
                 .toList();
     }
 
+    /** Whether the typed text could be some item's hidden code, and so is no typing error. */
+    public static boolean looksLikeHiddenCode(String typed) {
+        return BatchCodes.isInnerForm(typed);
+    }
+
     /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
     public boolean isHiddenCode(Session session, IssuedItem item, String typed) {
         String hidden = derive(session, item.brand(), session.find(CodeBatch.class, item.ref()))

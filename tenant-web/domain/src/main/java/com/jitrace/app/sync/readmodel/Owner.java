@@ -52,6 +52,14 @@ public record Owner(String key, ItemEvent since, boolean stolen, Optional<NewOwn
                 .toList();
     }
 
+    /** For a sold item: whether it became sold by a claim, so that no shop has recorded the sale. */
+    public static boolean isSaleUnrecorded(List<ItemEvent> journey) {
+        return journey.reversed().stream()
+                .filter(event -> !event.prior().status().equals(ItemState.SOLD))
+                .limit(1)
+                .anyMatch(event -> event.act().equals("claim"));
+    }
+
     private Owner after(ItemEvent event) {
         return switch (event.act()) {
             case "transfer", "recover" -> new Owner(event.ownerKey(), event, stolen, Optional.empty());

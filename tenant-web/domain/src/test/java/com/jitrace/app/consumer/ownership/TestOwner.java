@@ -78,6 +78,10 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     OwnerAnswer<Long> claim(String hiddenCode, String city) {
+        return claim(hiddenCode, "DE-HH", city);
+    }
+
+    OwnerAnswer<Long> claim(String hiddenCode, String region, String city) {
         OwnableItem item = item();
         return APPLICATION
                 .the(ClaimingItems.class)
@@ -86,7 +90,7 @@ public record TestOwner(String code, SecretKey secret) {
                         hiddenCode,
                         key(),
                         sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), key(), item.sequence()))),
-                        Optional.of(new Purchase("DE-HH", city, LocalDate.now(APPLICATION.clock()))));
+                        Optional.of(new Purchase(region, city, LocalDate.now(APPLICATION.clock()))));
     }
 
     public OwnerAnswer<Long> say(OwnersWord.Kind kind) {

@@ -77,8 +77,9 @@ class ReportPdfTest {
                 .contains("Check reference " + verdict(State.SOLD).reference())
                 .contains("Operator JiTrace")
                 .contains("Recorded as sold on November 25, 2026 in Hamburg, Germany.")
-                .contains("If offered as new, do not buy.")
-                .contains("Does not fit:")
+                .contains("If it is still on offer as new, ask the seller why.")
+                .contains("Checked once since its sale.")
+                .contains("Not checked:")
                 .contains("Sent 2026-11-25 04:30 UTC")
                 .contains("The code looks copied, or I saw it on another item")
                 .contains("Kiosk am Hafen")
@@ -99,8 +100,8 @@ class ReportPdfTest {
         assertThat(text)
                 .contains("举报K7M2PQ9XYZ的材料")
                 .contains("记录显示已售出：2026年11月25日")
-                .contains("若作为新品出售，请勿购买。")
-                .contains("不相符：")
+                .contains("刚刚买下？那就对了。")
+                .contains("未核对：")
                 .contains("此码似为复制，或在另一件商品上见过")
                 .contains("Two bottles on the shelf")
                 .contains("已结束")
@@ -142,7 +143,8 @@ class ReportPdfTest {
     @Test
     void theAnswerStaysInTheWordsOfThatMoment() throws IOException {
         Answered then = answered(State.SOLD, Language.ENGLISH);
-        String otherWords = then.words().replace("If offered as new, do not buy.", "Words of an older version.");
+        String otherWords = then.words()
+                .replace("If it is still on offer as new, ask the seller why.", "Words of an older version.");
         ReportFile file = file(WORDS, new Answered("en", otherWords, then.bundle()), "");
         assertThat(text(draw(file, Language.ENGLISH)))
                 .contains("Words of an older version.")

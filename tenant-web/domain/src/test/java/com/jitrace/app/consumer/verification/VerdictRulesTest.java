@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Produces each state by its real cause, and checks the order of precedence. */
 class VerdictRulesTest {
@@ -41,6 +43,8 @@ class VerdictRulesTest {
     private History history = History.NONE;
     private Optional<ProductData> sheet = Optional.empty();
     private List<ShownPart> inside = List.of();
+    private String holder = "brand";
+    private boolean missing;
     private boolean retired;
     private long age;
 
@@ -99,12 +103,83 @@ class VerdictRulesTest {
     }
 
     @Test
-    void aSoldItemIsSoldWhereItWasSoldAndDoesNotFitElsewhere() {
+    void aSoldItemMayBeAnywhere() {
         status = ItemState.SOLD;
         sale = Optional.of(SALE);
         assertThat(judge("").state()).isEqualTo(State.SOLD);
         assertThat(judge("DE-HH").state()).isEqualTo(State.SOLD);
-        assertThat(judge("US-NY").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("US-NY").state()).isEqualTo(State.SOLD);
+        assertThat(said("US-NY", Question.PLACE)).isEqualTo("NOT_CHECKED place.sold-elsewhere");
+    }
+
+    @Test
+    void aPartnersItemIsJudgedByThatPartnersTerritory() {
+        sellers = List.of(seller("sichuan", "CN-SC", "CN-CQ"), seller("guangdong", "CN-GD"), seller("tokyo", "JP-13"));
+        holder = "sichuan";
+        journey = List.of(step("receive", "CN-SC"));
+
+        assertThat(said("CN-CQ", Question.PLACE)).isEqualTo("FITS place.market");
+        assertThat(judge("CN-GD").state()).isEqualTo(State.MISMATCH);
+        assertThat(List.of("CN-GD", "CN-BJ", "JP-13"))
+                .as("another dealer's region, the same country, a market abroad")
+                .allSatisfy(region -> assertThat(said(region, Question.PLACE)).isEqualTo("DIFFERS place.other-region"));
+        assertThat(said("US-NY", Question.PLACE)).isEqualTo("DIFFERS place.elsewhere");
+    }
+
+    @Test
+    void aNationwideOnlineShopCoversItsCountryForItemsAtTheBrand() {
+        sheet = Optional.of(new ProductData(
+                "Red", "", Map.of(), List.of(), List.of(), List.of(new ProductData.Vendor("Shop", "CN", "", ""))));
+        assertThat(judge("CN-BJ").state()).isEqualTo(State.MATCH);
+        assertThat(judge("JP-13").state()).isEqualTo(State.MISMATCH);
+
+        sellers = List.of(seller("sichuan", "CN-SC"));
+        holder = "sichuan";
+        assertThat(said("CN-BJ", Question.PLACE)).isEqualTo("DIFFERS place.other-region");
+    }
+
+    @Test
+    void missingGoodsAndThoseOfAnEndedPartnerAreNeverGreen() {
+        holder = "former";
+        assertThat(judge("FR-GES").state()).isEqualTo(State.OPEN);
+        assertThat(said("FR-GES", Question.STATUS)).isEqualTo("NOT_CHECKED status.partner-ended");
+
+        missing = true;
+        assertThat(judge("FR-GES").state()).isEqualTo(State.MISMATCH);
+        assertThat(said("", Question.STATUS)).isEqualTo("DIFFERS status.missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ALERT, 1, NONE,            MATCH,    FITS history.quiet",
+        "AMBER, 1, NONE,            REPEATED, DIFFERS history.repeated",
+        "AMBER, 2, NONE,            REPEATED, DIFFERS history.second-claims",
+        "RED,   2, NONE,            REPEATED, DIFFERS history.widespread",
+        "NONE,  0, COPIED,          REPEATED, DIFFERS history.copied",
+        "RED,   0, SHOWN_IN_PUBLIC, OPEN,     NOT_CHECKED history.public",
+        "ALERT, 0, EXPLAINED,       MATCH,    FITS history.explained",
+        "AMBER, 0, EXPLAINED,       REPEATED, DIFFERS history.repeated"
+    })
+    void theHistoryFollowsTheLevelAndTheBrandsMark(
+            Level level, int secondClaims, Mark mark, State state, String reason) {
+        Score score = new Score(WORN.score().points(), Score.ZERO.day(), List.of(), 2, secondClaims, level);
+        history = new History(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0);
+
+        assertThat(judge("FR-GES").state()).isEqualTo(state);
+        assertThat(said("FR-GES", Question.HISTORY)).isEqualTo(reason);
+    }
+
+    private static CertifiedAuthorisation seller(String party, String... regions) {
+        return new CertifiedAuthorisation(
+                party, "brand", party, List.of("sell"), List.of("*"), List.of(regions), 0, Long.MAX_VALUE);
+    }
+
+    private String said(String region, Question question) {
+        return judge(region).reasons().stream()
+                .filter(reason -> reason.question() == question)
+                .map(reason -> reason.answer() + " " + reason.detail())
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -187,8 +262,9 @@ class VerdictRulesTest {
     }
 
     private VerdictRules judge(String region) {
-        ItemState state = ItemState.UNTOLD.withStatus(status);
+        ItemState state = ItemState.UNTOLD.withStatus(status).withCustodian(holder);
         Verdict.Record record = new Verdict.Record(1, NOW - age, NOW, List.of());
+        Territories territories = new Territories("brand", "product", sheet, sellers, NOW);
         ItemFacts facts = new ItemFacts(
                 state,
                 "",
@@ -198,7 +274,8 @@ class VerdictRulesTest {
                 inside,
                 sale,
                 recall,
-                new Territories("brand", "product", sheet, sellers, NOW).wayOf(state, journey, false),
+                territories.wayOf(state, journey, missing),
+                territories.markets(),
                 history,
                 record);
         return VerdictRules.of(facts, Optional.of(region).filter(r -> !r.isEmpty()));

@@ -7,6 +7,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProductDataTest {
@@ -22,6 +23,27 @@ class ProductDataTest {
                     new Media("cd".repeat(32), "application/pdf", 120_000, "Serving", "en"),
                     new Media("ef".repeat(32), "video/webm", 4_200_000, "开瓶", "zh-CN")),
             Map.of());
+
+    @Test
+    void aNationwideVendorIsTypedAsItsCountry() {
+        ProductForm form = new ProductForm(
+                "09506000134352",
+                "Red",
+                "",
+                Map.of(),
+                List.of(),
+                List.of(),
+                Stream.of("cn", "中国", "China", "cn-sc", "XX")
+                        .map(place -> new ProductForm.Vendor(place, place, "", ""))
+                        .toList());
+
+        assertThat(form.problems(attributes -> List.of()))
+                .extracting(RowProblem::value)
+                .containsExactly("XX");
+        assertThat(form.sheet(Map.of(), Map.of()).vendors())
+                .extracting(ProductData.Vendor::region)
+                .containsExactly("CN", "CN", "CN", "CN-SC");
+    }
 
     @Test
     void aSheetReadsBackAsItWasWritten() {

@@ -68,7 +68,9 @@ public final class DetailsSection {
         return verdict.product().map(ProductData::vendors).orElse(List.of()).stream()
                 .map(vendor -> new Seller(
                         vendor.name(),
-                        Regions.withCity(vendor.city(), vendor.region(), text.language()),
+                        vendor.isNationwide()
+                                ? text.say("page.online-shop", Regions.countryName(vendor.region(), text.language()))
+                                : Regions.withCity(vendor.city(), vendor.region(), text.language()),
                         vendor.link()))
                 .toList();
     }

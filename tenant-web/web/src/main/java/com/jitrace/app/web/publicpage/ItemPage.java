@@ -9,6 +9,7 @@ import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.IndustryPack;
@@ -42,9 +43,16 @@ public final class ItemPage {
         this.text = Texts.in(asked.language());
         this.wording = new Wording(verdict, text);
         this.asked = asked;
-        this.place = new ReaderPlaceForm(asked);
+        this.place = new ReaderPlaceForm(asked, lastCountry(verdict));
         this.packs = List.copyOf(packs);
         this.words = words.filter(shown -> verdict.item().isPresent());
+    }
+
+    private static String lastCountry(Verdict verdict) {
+        return verdict.events().stream()
+                .map(ItemEvent::country)
+                .filter(country -> !country.isEmpty())
+                .reduce("", (earlier, later) -> later);
     }
 
     public record Fact(String label, String value) {}
@@ -195,6 +203,10 @@ public final class ItemPage {
     /** Whether the consumer's place can change this answer. */
     public boolean isPlaceAsked() {
         return PLACE_MATTERS.contains(verdict.state()) && verdict.owner().isEmpty();
+    }
+
+    public VerdictCard card() {
+        return new VerdictCard(wording, asked);
     }
 
     public OwnerLinks owning() {

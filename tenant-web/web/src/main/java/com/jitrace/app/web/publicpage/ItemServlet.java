@@ -59,7 +59,7 @@ public class ItemServlet extends HttpServlet {
             return;
         }
         PageRequest asked = PageRequest.of(address.get(), baseUrl.value(), chosen(request), request::getParameter);
-        Optional<String> onlyPlace = new ReaderPlaceForm(asked).onlyOne();
+        Optional<String> onlyPlace = new ReaderPlaceForm(asked, "").onlyOne();
         if (onlyPlace.isPresent()) {
             // the address of the page, which a consumer may share, then has the region and not the typed text
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);

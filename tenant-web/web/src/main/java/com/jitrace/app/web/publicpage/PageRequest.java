@@ -74,7 +74,7 @@ record PageRequest(
     }
 
     String forCountry(String code) {
-        return address.path() + "?country=" + encoded(code) + "&lang=" + language.tag();
+        return address.path() + "?country=" + encoded(code) + "&lang=" + language.tag() + "#place";
     }
 
     String publicAddress() {

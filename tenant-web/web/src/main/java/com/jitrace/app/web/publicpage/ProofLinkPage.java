@@ -10,7 +10,7 @@ import java.util.List;
 public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, String digits) {
     /** Whether the item's state comes before what the owner says. */
     public boolean warned() {
-        return wording.verdict().state() != State.SOLD;
+        return wording.verdict().state() != State.SOLD || wording.colour().equals("red");
     }
 
     public String colour() {
@@ -35,6 +35,12 @@ public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, Str
                 .flatMap(sheet -> sheet.pictures().stream())
                 .map(hash -> "/media/" + link.item().issued().ref() + "/" + hash + MediaServlet.SMALL + ".jpg")
                 .toList();
+    }
+
+    /** The address differs each time, because a browser does not load a page again for its anchor alone. */
+    public String lookAgain() {
+        return "?lang=" + wording.text().language().tag() + "&digits=" + digits + "&at="
+                + wording.verdict().record().checkedAt() + "#live";
     }
 
     public String live() {

@@ -3,6 +3,8 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.text.Language;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,25 +15,41 @@ public final class ReaderPlaceForm {
     private static final int CANDIDATES_MAX = 8;
 
     private final PageRequest asked;
+    private final String likelyCountry;
     private final Map<String, String> found;
 
-    ReaderPlaceForm(PageRequest asked) {
+    /** @param itemsCountry ISO 3166-1 country in which the item was last recorded, or ""; its places are offered first */
+    ReaderPlaceForm(PageRequest asked, String itemsCountry) {
         this.asked = asked;
+        this.likelyCountry = itemsCountry.isEmpty() && asked.language() == Language.CHINESE ? "CN" : itemsCountry;
         this.found = asked.city().map(typed -> found(typed, asked)).orElse(Map.of());
     }
 
     /** A possible place, with the address of the page for it. */
     public record Candidate(String name, String link) {}
 
-    /** The address for the place when the typed text names only one. */
+    /** The address for the place when the typed text names only one, or one far larger than its namesakes. A redirect would keep the form's anchor, so it has its own. */
     Optional<String> onlyOne() {
         if (asked.city().isEmpty() || asked.region().isPresent()) {
             return Optional.empty();
         }
-        if (found.size() == 1 && new TypedPlace(typed(), "").certain().isPresent()) {
-            return Optional.of(asked.forRegion(found.keySet().iterator().next()));
+        if (found.isEmpty()) {
+            return Regions.countryNamed(typed()).map(asked::forCountry);
         }
-        return found.isEmpty() ? Regions.countryNamed(asked.city().get()).map(asked::forCountry) : Optional.empty();
+        return new TypedPlace(typed(), "")
+                .certain()
+                .filter(region -> found.size() == 1)
+                .or(this::dominant)
+                .map(region -> asked.forRegion(region) + "#top");
+    }
+
+    /** Not where a country or another region has the name too, like Washington. */
+    private Optional<String> dominant() {
+        List<String> regions = Regions.named(typed());
+        return Cities.dominantRegion(typed())
+                .filter(region -> regions.isEmpty() || regions.contains(region))
+                .filter(region ->
+                        Regions.countryNamed(typed()).map(region::startsWith).orElse(true));
     }
 
     /** Whether the form is open, because a place was or is being chosen. */
@@ -67,6 +85,7 @@ public final class ReaderPlaceForm {
 
     public List<Candidate> candidates() {
         return found.entrySet().stream()
+                .sorted(Comparator.comparing(place -> !place.getKey().startsWith(likelyCountry)))
                 .map(place -> new Candidate(place.getValue(), asked.forRegion(place.getKey())))
                 .toList();
     }

@@ -42,7 +42,7 @@ public final class ReasonsSection {
                 .filter(reason -> (reason.question() == Verdict.Question.ISSUED) == aboutTheCode)
                 .toList();
         Verdict.Answer worst = Stream.of(Verdict.Answer.DIFFERS, Verdict.Answer.NOT_CHECKED)
-                .filter(answer -> reasons.stream().anyMatch(reason -> reason.answer() == answer))
+                .filter(answer -> reasons.stream().anyMatch(reason -> wording.answer(reason) == answer))
                 .findFirst()
                 .orElse(Verdict.Answer.FITS);
         return new Ask(text.say(key), worst, lines(reasons));
@@ -51,8 +51,8 @@ public final class ReasonsSection {
     private List<Line> lines(List<Verdict.Reason> reasons) {
         return reasons.stream()
                 .map(reason -> new Line(
-                        SIGNS.getOrDefault(reason.answer(), "—"),
-                        text.say("mark." + reason.answer()),
+                        SIGNS.getOrDefault(wording.answer(reason), "—"),
+                        text.say("mark." + wording.answer(reason)),
                         wording.why(reason)))
                 .toList();
     }

@@ -29,8 +29,8 @@ class ItemPageTest {
     void everyStateSaysWhatItMustInBothLanguages() {
         assertSays(
                 State.OPEN,
-                "Registered by Helan Estate. One check is still open. Add your city to check the place.",
-                "由Helan Estate登记，尚有一项未核对。可添加所在城市以核对地点。");
+                "Helan Estate issued this code and released the item for sale. No sale or recall is on record. Compare the item with the photo and signs below.",
+                "此码由Helan Estate发行，商品已正常出厂。没有售出或召回记录。请对照下方照片和特征查看实物。");
         assertSays(
                 State.SOLD,
                 "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. If offered as new, do not buy. "
@@ -42,9 +42,9 @@ class ItemPageTest {
                 "产品召回：请停止使用。批号L-19：The cork leaks。Bring the bottle back。");
         assertSays(
                 State.REPEATED,
-                "Checked before: 7 times in 3 regions, first in October 2026. If you just opened a sealed pack, stop"
-                        + " and report it.",
-                "此码曾被核验：已在3个地区核验7次，首次在2026年10月。若您刚拆开密封包装，请停止使用并举报。");
+                "Many people have checked this code: 7 times in 3 regions since October 2026. That is unusual for one item. "
+                        + "The code may have been copied: compare the item with the photo and the signs below.",
+                "此码已被多人查验：自2026年10月起在3个地区共7次。一件商品很少被查验这么多次，此码可能已被复制。请对照下方照片和特征查看实物。");
         assertSays(
                 State.RETIRED,
                 "Helan Estate no longer uses this service. The code’s batch is on record; we can no longer check this"
@@ -69,16 +69,16 @@ class ItemPageTest {
                 State.MATCH,
                 "This code is registered by Helan Estate. 2 of 2 checks fit. Now compare the item with the photo and "
                         + "signs below. A code can be copied, so a code alone does not prove the item.",
-                "此码由Helan Estate登记。2项核对均相符。请再将实物与照片及特征比对。二维码可以被复制，仅凭码不能证明实物。");
+                "此码由Helan Estate发行。2项核对均相符。请再对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
     }
 
     @Test
     void aMismatchSaysWhatDoesNotFit() {
-        List<Reason> elsewhere = List.of(new Reason(Question.PLACE, Answer.DIFFERS, "place.sold-elsewhere", "FR-IDF"));
-        ItemPage page = page(verdict(State.MISMATCH, "Helan Estate", IN_PARIS, elsewhere), Language.ENGLISH);
+        List<Reason> part = List.of(new Reason(Question.STATUS, Answer.DIFFERS, "status.consumed", ""));
+        ItemPage page = page(verdict(State.MISMATCH, "Helan Estate", IN_PARIS, part), Language.ENGLISH);
         assertThat(page.headline() + " " + page.advice())
-                .isEqualTo("Do not rely on this code yet. The code is registered, but it is recorded as sold in "
-                        + "Île-de-France, France. It may have been copied from another item.");
+                .isEqualTo("Do not rely on this code yet. The code is registered, but it is recorded as a part of "
+                        + "another product. It may have been copied from another item.");
     }
 
     @Test
@@ -99,10 +99,15 @@ class ItemPageTest {
                 "status.retired",
                 "status.stale",
                 "history.quiet",
-                "history.few",
+                "place.other-region",
+                "status.missing",
+                "status.partner-ended",
+                "history.second-claims",
                 "history.repeated",
-                "history.before-release",
-                "history.outside-market",
+                "history.widespread",
+                "history.copied",
+                "history.public",
+                "history.explained",
                 "history.after-sale")) {
             Question question = Question.valueOf(detail.split("\\.")[0].toUpperCase(Locale.ROOT));
             List<Reason> reasons = List.of(
@@ -156,12 +161,13 @@ class ItemPageTest {
             assertThat(fresh.headline()).as(day).isEqualTo("Did you just buy it? Then this is right.");
             assertThat(fresh.advice())
                     .startsWith("Recorded as sold on ")
-                    .endsWith(" in Hamburg, Germany. If offered as new, do not buy.");
+                    .endsWith(
+                            " in Hamburg, Germany. That also fits a parcel or a present. If it is still on offer as new, ask the seller why.");
             assertThat(fresh.state()).isEqualTo("SOLD");
         }
         assertThat(page(sold("2026-09-21"), Language.CHINESE).headline()).isEqualTo("刚刚买下？那就对了。");
         assertThat(page(sold("2026-09-21"), Language.CHINESE).advice())
-                .isEqualTo("记录显示已售出：2026年9月21日，德国汉堡。若作为新品出售，请勿购买。");
+                .isEqualTo("记录显示已售出：2026年9月21日，德国汉堡。网购或他人赠送的也是如此。如果它仍作为新品在售，请向卖家问明原因。");
         assertThat(page(sold("2026-08-21"), Language.ENGLISH).headline())
                 .as("after 30 days it is rather offered again")
                 .startsWith("Recorded as sold on August 21, 2026");
@@ -175,7 +181,7 @@ class ItemPageTest {
     void aNameWithMarkupOrBracesIsJustAName() {
         assertThat(page(verdict(State.OPEN, "<b>{0}'s</b>", IN_PARIS, FITTING), Language.ENGLISH)
                         .headline())
-                .isEqualTo("Registered by <b>{0}'s</b>. One check is still open.");
+                .isEqualTo("<b>{0}'s</b> issued this code and released the item for sale.");
     }
 
     @Test
@@ -353,12 +359,12 @@ class ItemPageTest {
                 "status.part-held",
                 "Registered by Helan Estate. A part inside is being checked. Ask Helan Estate before you use the"
                         + " product.",
-                "由Helan Estate登记，内部有零件正在核查。使用产品前请咨询Helan Estate。");
+                "此码由Helan Estate发行，内部有零件正在核查。使用产品前请咨询Helan Estate。");
         says(
                 "status.part-recalled",
                 "Registered by Helan Estate. A part inside has been recalled. Ask Helan Estate before you use the"
                         + " product.",
-                "由Helan Estate登记，内部有零件已被召回。使用产品前请咨询Helan Estate。");
+                "此码由Helan Estate发行，内部有零件已被召回。使用产品前请咨询Helan Estate。");
     }
 
     private static void says(String detail, String english, String chinese) {
@@ -411,7 +417,7 @@ class ItemPageTest {
                 Optional.of(sale),
                 Optional.of(new Verdict.Recall("lot", "L-19", "The cork leaks", "Bring the bottle back.")),
                 "",
-                new Verdict.Standing("released", "L-19", 7, 3, "2026-10"),
+                new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2),
                 new Verdict.Record(5, TIME, TIME + 1_000, List.of()));
     }
 

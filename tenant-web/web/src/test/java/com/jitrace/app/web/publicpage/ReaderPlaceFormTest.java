@@ -18,26 +18,37 @@ class ReaderPlaceFormTest {
                 .extracting(ReaderPlaceForm.Candidate::link)
                 .isEqualTo("/c/ABC?region=DE-HH&lang=en");
         assertThat(form(Language.ENGLISH, Map.of("city", "Villeurbanne")).onlyOne())
-                .contains("/c/ABC?region=FR-ARA&lang=en");
-        assertThat(form(Language.CHINESE, Map.of("city", "上海市")).onlyOne()).contains("/c/ABC?region=CN-SH&lang=zh-CN");
+                .contains("/c/ABC?region=FR-ARA&lang=en#top");
+        assertThat(form(Language.CHINESE, Map.of("city", "上海市")).onlyOne())
+                .contains("/c/ABC?region=CN-SH&lang=zh-CN#top");
     }
 
     @Test
-    void aNameThatManyPlacesHaveGivesTheChoiceAndARegionIsNamedOnce() {
-        ReaderPlaceForm paris = form(Language.ENGLISH, Map.of("city", "Paris"));
-        assertThat(paris.onlyOne()).isEmpty();
-        assertThat(paris.candidates()).hasSizeBetween(2, 8);
-        assertThat(paris.candidates())
+    void aCityFarLargerThanItsNamesakesIsTheAnswer() {
+        Map.of("Hamburg", "DE-HH", "Berlin", "DE-BE", "Paris", "FR-IDF", "London", "GB-ENG", "广州", "CN-GD")
+                .forEach((city, region) -> assertThat(
+                                form(Language.ENGLISH, Map.of("city", city)).onlyOne())
+                        .as(city)
+                        .contains("/c/ABC?region=" + region + "&lang=en#top"));
+    }
+
+    @Test
+    void aNameThatManyPlacesHaveGivesTheChoiceWithTheItemsCountryFirst() {
+        assertThat(form(Language.ENGLISH, Map.of("city", "Washington")).onlyOne())
+                .isEmpty();
+        ReaderPlaceForm valencia = new ReaderPlaceForm(asked(Language.ENGLISH, Map.of("city", "Valencia")), "ES");
+        assertThat(valencia.onlyOne()).isEmpty();
+        assertThat(valencia.candidates()).hasSizeBetween(2, 8);
+        assertThat(valencia.candidates())
                 .extracting(ReaderPlaceForm.Candidate::link)
                 .doesNotHaveDuplicates();
-        assertThat(paris.candidates())
-                .extracting(ReaderPlaceForm.Candidate::name)
-                .anyMatch(name -> name.startsWith("Paris, ") && name.endsWith("France"));
+        assertThat(valencia.candidates().getFirst().name()).endsWith("Spain");
     }
 
     @Test
     void aCountryByItsNameLeadsToItsRegions() {
-        assertThat(form(Language.ENGLISH, Map.of("city", "Germany")).onlyOne()).contains("/c/ABC?country=DE&lang=en");
+        assertThat(form(Language.ENGLISH, Map.of("city", "Germany")).onlyOne())
+                .contains("/c/ABC?country=DE&lang=en#place");
         ReaderPlaceForm germany = form(Language.ENGLISH, Map.of("country", "DE"));
         assertThat(germany.regions())
                 .extracting(Regions.Choice::code)
@@ -70,7 +81,10 @@ class ReaderPlaceFormTest {
     }
 
     private static ReaderPlaceForm form(Language language, Map<String, String> parameters) {
-        Address address = new Address(Optional.empty(), "ABC");
-        return new ReaderPlaceForm(PageRequest.of(address, "http://127.0.0.1:8080", language, parameters::get));
+        return new ReaderPlaceForm(asked(language, parameters), "");
+    }
+
+    private static PageRequest asked(Language language, Map<String, String> parameters) {
+        return PageRequest.of(new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", language, parameters::get);
     }
 }

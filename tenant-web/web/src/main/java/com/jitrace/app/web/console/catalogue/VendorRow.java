@@ -24,7 +24,11 @@ public final class VendorRow implements Serializable {
     }
 
     ProductForm.Vendor draft() {
-        return new ProductForm.Vendor(name, Regions.read(region).orElse(region), city, link);
+        // two letters are a country, also where a region is abbreviated like that
+        String place = region.strip().matches("[A-Za-z]{2}")
+                ? region
+                : Regions.read(region).orElse(region);
+        return new ProductForm.Vendor(name, place, city, link);
     }
 
     public String getName() {

@@ -10,6 +10,7 @@ import com.jitrace.app.supply.trace.Standings;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.insight.TraceNames;
@@ -95,9 +96,16 @@ public class ItemViewPage {
         return !isItem() && unit().isPresent();
     }
 
-    public boolean isSold() {
+    private boolean isSold() {
         return item().filter(known -> known.state().status().equals(ItemState.SOLD))
                 .isPresent();
+    }
+
+    /** Who the custodian of the record is: the item's holder, its seller, or the last holder of an item that a buyer registered unsold. */
+    public String custodianLabel() {
+        boolean unrecorded =
+                item().filter(known -> Owner.isSaleUnrecorded(known.journey())).isPresent();
+        return shell.say(!isSold() ? "item.custodian" : unrecorded ? "item.last-holder" : "item.seller");
     }
 
     public String state() {

@@ -41,7 +41,14 @@ public record ProductRequest(
 
         @Schema(description = "Not used, so that an answer can be sent back")
         Optional<JsonValue> sheetHash) {
-    public record VendorRequest(String name, String region, Optional<String> city, Optional<String> link) {}
+    public record VendorRequest(
+            String name,
+
+            @Schema(description = "ISO 3166-2; for a nationwide online shop its country, like CN")
+            String region,
+
+            Optional<String> city,
+            Optional<String> link) {}
 
     public record MediaRequest(
             @Schema(description = "From /media") String sha256, String title, String language) {}

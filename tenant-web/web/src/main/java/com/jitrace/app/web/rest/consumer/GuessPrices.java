@@ -1,8 +1,10 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.consumer.ownership.CountingHiddenCodes;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
@@ -25,13 +27,20 @@ class GuessPrices {
 
     private final CodeGuessLimiter codes;
     private final HiddenCodeLimiter hiddenCodes;
+    private final CountingHiddenCodes counting;
     private final CurrentUser user;
     private final HttpServletRequest http;
 
     @Inject
-    GuessPrices(CodeGuessLimiter codes, HiddenCodeLimiter hiddenCodes, CurrentUser user, HttpServletRequest http) {
+    GuessPrices(
+            CodeGuessLimiter codes,
+            HiddenCodeLimiter hiddenCodes,
+            CountingHiddenCodes counting,
+            CurrentUser user,
+            HttpServletRequest http) {
         this.codes = codes;
         this.hiddenCodes = hiddenCodes;
+        this.counting = counting;
         this.user = user;
         this.http = http;
     }
@@ -43,14 +52,19 @@ class GuessPrices {
         }
     }
 
-    /** Runs a use case that compares a hidden code, if the client may try now. */
-    <T> OwnerAnswer<T> hiddenCode(OwnableItem item, Supplier<OwnerAnswer<T>> attempt) {
+    /**
+     * Runs a use case that compares a hidden code, if the client may try now.
+     *
+     * @param key the public key for which the code was typed, or ""
+     */
+    <T> OwnerAnswer<T> hiddenCode(OwnableItem item, String typed, String key, Supplier<OwnerAnswer<T>> attempt) {
         String from = ClientAddress.of(http);
         demand(hiddenCodes.ask(from, item.id(), solution()), "Too many wrong hidden codes", "Wait one minute.");
         OwnerAnswer<T> answer = attempt.get();
         if (answer.equals(OwnerRefusal.HIDDEN_CODE.answer())) {
             hiddenCodes.wrong(from, item.id());
         }
+        counting.count(item, typed, key, Visit.of(http.getMethod(), from, http::getHeader));
         return answer;
     }
 

@@ -83,7 +83,8 @@ public class OwnerClaimsResource {
             description = "Records nothing, but wrong codes are counted and slow the client down.")
     public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
         OwnableItem item = calls.item(address);
-        OwnerCalls.granted(guesses.hiddenCode(item, () -> claiming.checkHiddenCode(item, request.inner())));
+        OwnerCalls.granted(
+                guesses.hiddenCode(item, request.inner(), "", () -> claiming.checkHiddenCode(item, request.inner())));
     }
 
     @POST
@@ -94,6 +95,9 @@ public class OwnerClaimsResource {
     public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
         OwnableItem item = calls.item(address);
         return OwnerCalls.waiting(guesses.hiddenCode(
-                item, () -> claiming.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
+                item,
+                request.inner(),
+                request.k(),
+                () -> claiming.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
     }
 }

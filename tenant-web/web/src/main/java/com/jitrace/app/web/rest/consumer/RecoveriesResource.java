@@ -64,8 +64,11 @@ public class RecoveriesResource {
     @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
     public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
         OwnableItem item = calls.item(address);
-        return RecoveryAnswer.of(
-                guesses.hiddenCode(item, () -> recovering.ask(item, request.inner(), request.k(), request.words())));
+        return RecoveryAnswer.of(guesses.hiddenCode(
+                item,
+                request.inner(),
+                request.k(),
+                () -> recovering.ask(item, request.inner(), request.k(), request.words())));
     }
 
     @POST

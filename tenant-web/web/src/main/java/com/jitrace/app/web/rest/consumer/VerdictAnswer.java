@@ -158,7 +158,10 @@ public record VerdictAnswer(
             int regions,
 
             @Schema(description = "The month of the first check, like 2026-12, or empty")
-            String firstMonth) {}
+            String firstMonth,
+
+            @Schema(description = "Of a sold item: the checks since its sale")
+            Optional<Integer> sinceSale) {}
 
     @Schema(description = "The last certified block that the verdict knows")
     public record VerdictRecord(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -46,7 +48,13 @@ class DescribedAnswersTest {
 
     @Test
     void theItemForOwnersIsDescribed() {
-        OwnableItem item = new OwnableItem(withEverything(), ITEM, "chain", "party");
+        OwnableItem item = new OwnableItem(
+                withEverything(),
+                ITEM,
+                new CheckedItem(
+                        ITEM.brand(), ITEM.ref(), ITEM.index(), ITEM.productId(), "", "sold", 1, ItemWay.UNKNOWN),
+                "chain",
+                "party");
         AnswerDescription description = new AnswerDescription(OwnableItemAnswer.class)
                 .check(OwnableItemJson.withCode(item, Language.ENGLISH, true, false))
                 .check(OwnableItemJson.ofCertificate(item, Language.ENGLISH, true));
@@ -79,7 +87,7 @@ class DescribedAnswersTest {
                 Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
                 Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
                 "",
-                new Verdict.Standing("sold", "", 3, 1, "2026-12"),
+                new Verdict.Standing("sold", "", 3, 1, "2026-12", 2),
                 new Verdict.Record(7, NOW, NOW, List.of("recall")));
     }
 

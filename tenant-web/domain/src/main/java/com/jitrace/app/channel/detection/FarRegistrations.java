@@ -1,0 +1,66 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Finding;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.ownership.RegisteredFarAway;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Raises an alert when a buyer registers an unsold item that is reported missing or recorded far away. */
+@ApplicationScoped
+class FarRegistrations implements Subscriber {
+    private final Databases databases;
+    private final RaisingAlerts raising;
+
+    @Inject
+    FarRegistrations(Databases databases, RaisingAlerts raising) {
+        this.databases = databases;
+        this.raising = raising;
+    }
+
+    @Override
+    public String name() {
+        return "far-registrations";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(RegisteredFarAway.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        Finding finding = finding(event.as(RegisteredFarAway.class));
+        databases.of(organisation, session -> raising.raise(session, finding));
+        return Result.DONE;
+    }
+
+    /** A traveller may have bought the item where it was recorded and named their home, so distance alone is not a strong sign. */
+    private static Finding finding(RegisteredFarAway far) {
+        List<Finding.Reason> reasons = new ArrayList<>();
+        if (far.missing()) {
+            reasons.add(new Finding.Reason("registered-missing", ""));
+        }
+        if (far.kilometres() > 0) {
+            reasons.add(new Finding.Reason("registered-recorded-in", far.recordedIn()));
+            reasons.add(new Finding.Reason("registered-kilometres", far.kilometres()));
+        }
+        return new Finding(
+                AlertKind.FAR_REGISTRATION,
+                far.key(),
+                far.missing() ? Strength.STRONG : Strength.MEDIUM,
+                far.partner(),
+                new Finding.Goods(far.product(), far.lot(), far.batch(), far.item()),
+                new Finding.Extent(1, 1, List.of(far.place())),
+                reasons);
+    }
+}

@@ -1,0 +1,107 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.geo.Regions;
+import java.util.Optional;
+
+/**
+ * Which words and colour a verdict's first screen has. Within a state, the gravest reason decides.
+ *
+ * @param key its texts are {@code verdict.<key>.head} and {@code .text}
+ * @param colour red, amber, green, blue or grey
+ */
+record Variant(String key, String colour) {
+    /** A good item, before a place is named. */
+    static final Variant ON_RECORD = new Variant("OPEN", "blue");
+
+    static final Variant NO_PLACES = new Variant("OPEN.noplace", "blue");
+    static final Variant JUST_SOLD = new Variant("SOLD.fresh", "blue");
+    static final Variant OFTEN_SINCE_SALE = new Variant("SOLD.often", "amber");
+    static final Variant OTHER_REGION = new Variant("MISMATCH.other-region", "blue");
+    static final Variant SHOWN_IN_PUBLIC = new Variant("REPEATED.public", "grey");
+
+    static Variant of(Verdict verdict) {
+        String state = verdict.state().name();
+        return switch (verdict.state()) {
+            case RECALLED, STOLEN, UNKNOWN, CANCELLED, NOT_RELEASED -> new Variant(state, "red");
+            case RETIRED, MISTYPED, UNAVAILABLE -> new Variant(state, "grey");
+            case MATCH, YOURS -> new Variant(state, "green");
+            case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));
+            case MISMATCH -> mismatch(verdict);
+            case SOLD -> sold(verdict);
+            case OPEN -> open(verdict);
+        };
+    }
+
+    /** Whether its words are about the code's checks; several states share those. */
+    boolean isAboutChecks() {
+        return key.startsWith(State.REPEATED.name());
+    }
+
+    private static Optional<Variant> ofChecks(Verdict verdict) {
+        if (verdict.isSaid(VerdictRules.COPIED)) {
+            return Optional.of(new Variant("REPEATED.copied", "red"));
+        } else if (verdict.isSaid(VerdictRules.WIDESPREAD)) {
+            return Optional.of(new Variant("REPEATED.widespread" + places(verdict), "red"));
+        } else if (verdict.isSaid(VerdictRules.SECOND_CLAIMS)) {
+            return Optional.of(new Variant("REPEATED.claims", "amber"));
+        } else if (verdict.isSaid(VerdictRules.REPEATED) || verdict.isSaid(VerdictRules.AFTER_SALE)) {
+            boolean sinceSale = verdict.standing().checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
+            return Optional.of(sinceSale ? OFTEN_SINCE_SALE : repeated(verdict));
+        }
+        return Optional.of(SHOWN_IN_PUBLIC).filter(shown -> verdict.isSaid(VerdictRules.SHOWN_IN_PUBLIC));
+    }
+
+    private static Variant repeated(Verdict verdict) {
+        return new Variant("REPEATED" + places(verdict), "amber");
+    }
+
+    private static String places(Verdict verdict) {
+        return verdict.standing().regions() < 2 ? ".oneplace" : "";
+    }
+
+    /** The status comes before all but a red history, and the history before the place. */
+    private static Variant mismatch(Verdict verdict) {
+        Optional<Variant> checks = ofChecks(verdict);
+        Optional<Variant> red = checks.filter(variant -> variant.colour().equals("red"));
+        Variant usual = new Variant("MISMATCH", "amber");
+        if (verdict.isSaid(VerdictRules.MISSING)) {
+            return red.orElse(new Variant("MISMATCH.missing", "amber"));
+        } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
+            return red.orElse(usual);
+        }
+        return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : usual);
+    }
+
+    /** Soon after a sale, the buyer is the most likely person to scan the code. */
+    private static Variant sold(Verdict verdict) {
+        boolean justSold = verdict.owner().isEmpty()
+                && verdict.standing().checksSinceSale() < Verdict.Standing.MANY_CHECKS
+                && verdict.sale()
+                        .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
+                        .isPresent();
+        return ofChecks(verdict).orElseGet(() -> justSold ? JUST_SOLD : ofSale(verdict));
+    }
+
+    /** What the record says of a sold item, whatever its checks. */
+    static Variant ofSale(Verdict verdict) {
+        String key = verdict.sale()
+                .map(sale -> Regions.isCalled(sale.region(), sale.city()) ? "SOLD.nocity" : "SOLD")
+                .orElse("SOLD.owned");
+        return new Variant(key, "amber");
+    }
+
+    private static Variant open(Verdict verdict) {
+        if (verdict.isSaid(VerdictRules.PART_RECALLED)) {
+            return new Variant("OPEN.part-recalled", "blue");
+        } else if (verdict.isSaid(VerdictRules.PART_HELD)) {
+            return new Variant("OPEN.part-held", "blue");
+        } else if (verdict.isSaid(VerdictRules.SHOWN_IN_PUBLIC)) {
+            return SHOWN_IN_PUBLIC;
+        } else if (verdict.record().isStale()) {
+            return new Variant("OPEN.stale", "blue");
+        } else if (verdict.isSaid(VerdictRules.PARTNER_ENDED)) {
+            return new Variant("OPEN.partner-ended", "blue");
+        }
+        return verdict.place().isEmpty() ? ON_RECORD : NO_PLACES;
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.consumer.ownership;
+
+import static com.jitrace.app.consumer.ownership.TestOwner.APPLICATION;
+import static com.jitrace.app.consumer.ownership.TestOwner.BAGS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.scananalysis.Cause;
+import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.Score;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.organisation.tenancy.Databases;
+import org.junit.jupiter.api.Test;
+
+class CountingHiddenCodesTest {
+    private static final String WELL_FORMED = "0000000000000";
+
+    @Test
+    void aWrongHiddenCodeCountsOnceADayAndATypingErrorNever() {
+        TestOwner buyer = TestOwner.buyer();
+        type(buyer, "0000000000001", 1);
+        type(buyer, "too short", 2);
+        type(buyer, HiddenCodes.of(buyer.item().issued()), 3);
+        assertThat(score(buyer).total()).isZero();
+
+        type(buyer, WELL_FORMED, 1);
+        type(buyer, WELL_FORMED, 1);
+        assertThat(score(buyer).points(Cause.WRONG_INNER_CODE)).isEqualTo(30);
+    }
+
+    @Test
+    void theRightCodeCountsForAnybodyButTheOwner() {
+        TestOwner owner = TestOwner.withAnItem();
+        String hidden = HiddenCodes.of(owner.item().issued());
+        type(owner, hidden, 1);
+        assertThat(score(owner).secondClaims()).isZero();
+
+        type(owner.another(), hidden, 2);
+        assertThat(score(owner).secondClaims()).isOne();
+    }
+
+    private static void type(TestOwner person, String typed, int network) {
+        APPLICATION
+                .the(CountingHiddenCodes.class)
+                .count(person.item(), typed, person.key(), new Visit("127.0." + network + ".1", "Mozilla/5.0", true));
+        APPLICATION.deliverEvents();
+    }
+
+    private static Score score(TestOwner person) {
+        int index = person.item().issued().index();
+        return APPLICATION
+                .the(Databases.class)
+                .of(
+                        BAGS.brand().id(),
+                        session -> new Histories(session)
+                                .of(BAGS.ref(), index, APPLICATION.clock().millis()))
+                .score();
+    }
+}

@@ -1,0 +1,49 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Wording;
+import java.util.Set;
+
+/** The card at the top of a verdict's page: its symbol, and what the consumer can do next. */
+public final class VerdictCard {
+    private final Wording wording;
+    private final PageRequest asked;
+
+    VerdictCard(Wording wording, PageRequest asked) {
+        this.wording = wording;
+        this.asked = asked;
+    }
+
+    /** The colour whose symbol is shown; good news has the tick, also in blue. */
+    public String symbol() {
+        return wording.isReassuring() ? "green" : wording.colour();
+    }
+
+    public String facts() {
+        return String.join(" ", wording.aboutTheSale());
+    }
+
+    /** Whether the main button leads to a report. After a recall, the brand's own instruction is the next step. */
+    public boolean isWarning() {
+        return Set.of("red", "amber").contains(wording.colour())
+                && wording.verdict().state() != State.RECALLED;
+    }
+
+    public boolean isPlaceOffered() {
+        return wording.isOnlyPlaceOpen();
+    }
+
+    public boolean isOtherRegion() {
+        return wording.isMeantForOtherRegion();
+    }
+
+    /** The address of the report form. */
+    public String report() {
+        return "/report" + asked.address().path() + "?lang=" + asked.language().tag();
+    }
+
+    /** The same with a kind of report chosen. */
+    public String reportOf(String kind) {
+        return report() + "&kind=" + kind;
+    }
+}

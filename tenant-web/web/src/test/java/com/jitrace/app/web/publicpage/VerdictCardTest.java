@@ -1,0 +1,73 @@
+package com.jitrace.app.web.publicpage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.verification.Samples;
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VerdictCardTest {
+    private static final long NOW = 1_790_000_000_000L;
+
+    @ParameterizedTest
+    @CsvSource({
+        "OPEN,     place.not-asked,       blue,  green, place,  On record",
+        "OPEN,     status.partner-ended,  blue,  blue,  none,   Dealer no longer authorised",
+        "OPEN,     history.public,        grey,  grey,  none,   Shown in public",
+        "MISMATCH, place.other-region,    blue,  blue,  shop,   Meant for another region",
+        "MISMATCH, place.elsewhere,       amber, amber, report, Does not fit",
+        "MISMATCH, status.missing,        amber, amber, report, Missing in delivery",
+        "MISMATCH, place.other-region history.repeated, amber, amber, report, Checked by many",
+        "MISMATCH, status.missing history.copied,       red,   red,   report, Copied code",
+        "REPEATED, history.second-claims, amber, amber, report, Hidden code used before",
+        "REPEATED, history.widespread,    red,   red,   report, Do not rely on this code",
+        "SOLD,     status.sold,           blue,  green, none,   Sold",
+        "SOLD,     history.repeated,      amber, amber, report, Checked by many",
+        "SOLD,     history.widespread,    red,   red,   report, Do not rely on this code",
+        "RECALLED, status.recalled,       red,   red,   none,   Recalled"
+    })
+    void theGravestReasonDecidesColourSymbolAndButton(
+            State state, String reasons, String colour, String symbol, String button, String label) {
+        Wording wording = new Wording(verdict(state, reasons), Texts.in(Language.ENGLISH));
+        VerdictCard card = new VerdictCard(
+                wording, PageRequest.of(new Address(Optional.empty(), "ABC"), "", Language.ENGLISH, name -> null));
+
+        assertThat(List.of(wording.colour(), card.symbol(), wording.label())).containsExactly(colour, symbol, label);
+        assertThat(List.of(card.isWarning(), card.isOtherRegion(), card.isPlaceOffered()))
+                .containsExactly(button.equals("report"), button.equals("shop"), button.equals("place"));
+        for (Language language : Language.values()) {
+            Wording words = new Wording(wording.verdict(), Texts.in(language));
+            assertThat(words.label() + words.headline() + words.advice()).doesNotContain("verdict.", "{");
+        }
+    }
+
+    private static Verdict verdict(State state, String reasons) {
+        Verdict sample = Samples.of(
+                state, new Samples.Subject("Helan Estate", "", Optional.empty(), Optional.empty(), List.of()), NOW);
+        return new Verdict(
+                state,
+                sample.code(),
+                sample.item(),
+                sample.brand(),
+                sample.domain(),
+                sample.product(),
+                Stream.of(reasons.split(" "))
+                        .map(id -> new Verdict.Reason(Verdict.Question.STATUS, Verdict.Answer.DIFFERS, id, ""))
+                        .toList(),
+                List.of(),
+                List.of(),
+                sample.sale(),
+                sample.recall(),
+                sample.place(),
+                sample.standing(),
+                sample.record());
+    }
+}
