@@ -48,7 +48,8 @@ final class Doctor {
                                 check(say, "data folder", this::dataFolder),
                                 check(say, "disk", this::disk),
                                 check(say, "port", this::port),
-                                check(say, "key", this::key),
+                                check(say, "places", settings.web().places()::check),
+ check(say, "key", this::key),
                                 check(say, "database", this::database),
                                 check(say, "chain", this::chain))
                         .indexOf(false)

@@ -30,7 +30,8 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
             Proxies proxies,
             Monitors monitors,
             MailServer mail,
-            IdentityProviders identityProviders) {
+            IdentityProviders identityProviders,
+            PlaceGuessing places) {
         public Web {
             publicUrl = publicUrl.map(url -> url.replaceFirst("/+$", ""));
             publicUrl
@@ -50,7 +51,7 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
         }
 
         public Web on(int chosenPort) {
-            return new Web(bind, chosenPort, publicUrl, nameServer, proxies, monitors, mail, identityProviders);
+            return new Web(bind, chosenPort, publicUrl, nameServer, proxies, monitors, mail, identityProviders, places);
         }
 
         /** A likely mistake that does not prevent the start. The server speaks plain HTTP, so a proxy ends the TLS of the public address. */
@@ -232,15 +233,17 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
         Path root = Path.of(or(lookUp, "JITRACE_ROOT", ".")).toAbsolutePath().normalize();
         Path home = root.resolve(or(lookUp, "JITRACE_HOME", "work")).normalize();
         boolean demo = yes(lookUp, "JITRACE_DEMO", yes(lookUp, "JITRACE_DEMO_DEFAULT", false));
+        Proxies proxies = Proxies.read(or(lookUp, "JITRACE_PROXIES", ""));
         Web web = new Web(
                 or(lookUp, "JITRACE_BIND", "127.0.0.1"),
                 number(lookUp, "JITRACE_PORT", 8080),
                 optional(lookUp, "JITRACE_BASE_URL"),
                 optional(lookUp, "JITRACE_NAME_SERVER"),
-                Proxies.read(or(lookUp, "JITRACE_PROXIES", "")),
+                proxies,
                 new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")),
                 MailServer.read(lookUp),
-                new IdentityProviders(lookUp.apply("JITRACE_IDENTITY_PROVIDERS")));
+                new IdentityProviders(lookUp.apply("JITRACE_IDENTITY_PROVIDERS")),
+ PlaceGuessing.read(lookUp, root, proxies));
         PluginRules plugins = new PluginRules(
                 root.resolve(
                         or(lookUp, "JITRACE_PLUGINS", home.resolve("plugins").toString())),

@@ -105,6 +105,7 @@ public final class Cities {
     /** The city nearest to these coordinates (degrees), if one is within 60 km. */
     public static Optional<City> nearest(double latitude, double longitude) {
         return Loaded.ALL.stream()
+                .filter(e -> Math.abs(e.latitude() - latitude) * KILOMETRES_PER_DEGREE <= KILOMETRES_MAX)
                 .filter(e -> kilometres(e, latitude, longitude) <= KILOMETRES_MAX)
                 .min(Comparator.comparingDouble(e -> kilometres(e, latitude, longitude)))
                 .map(Entry::city);

@@ -202,6 +202,11 @@ public final class Regions {
         return language == Language.CHINESE ? country + region : region + ", " + country;
     }
 
+    /** "Shanghai", without its country; an unknown code is returned unchanged. */
+    public static String shortName(String code, Language language) {
+        return NAMES.containsKey(code) ? regionName(code, language) : code;
+    }
+
     /** "Lyon, Auvergne-Rhône-Alpes, France"; the name of a city that is its own region appears once. Both arguments can be "". */
     public static String withCity(String city, String code, Language language) {
         if (code.isEmpty()) {

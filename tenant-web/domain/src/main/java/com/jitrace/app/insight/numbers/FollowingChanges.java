@@ -34,7 +34,7 @@ public class FollowingChanges {
               (SELECT MAX(changed_at) FROM delivery_report),
               (SELECT MAX(changed_at) FROM alert),
               (SELECT MAX(answered_at) FROM recall_answer),
-              (SELECT SUM(checks) FROM check_day WHERE epoch_day = ?))""";
+              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?))""";
 
     private static final String OF_OPERATORS = """
             SELECT CONCAT_WS('/',

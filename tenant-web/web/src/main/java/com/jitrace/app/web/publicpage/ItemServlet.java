@@ -1,5 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.web.security.address.RegionSources;
+
 import com.jitrace.app.consumer.resolver.DigitalLink;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
@@ -71,7 +73,7 @@ public class ItemServlet extends HttpServlet {
 
     private void show(PageRequest asked, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Visit visit = Visit.of(request.getMethod(), ClientAddress.of(request), request::getHeader);
+        Visit visit = Visit.of(request.getMethod(), ClientAddress.of(request), request::getHeader).withGuess(RegionSources.guess(request));
         Address address = asked.address();
         Verdict verdict = verifying.check(address.gtin(), address.serial(), asked.region(), visit);
         if (verdict.state() == State.UNKNOWN && guesses.turnedAway(request, response, address)) {

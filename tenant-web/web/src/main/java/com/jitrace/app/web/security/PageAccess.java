@@ -10,6 +10,7 @@ public final class PageAccess {
     private static final Set<Role> EVERYONE = Set.of(Role.values());
     private static final Set<Role> BRAND = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
     private static final Set<Role> GOODS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
+    private static final Set<Role> CHANNELS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR);
     private static final Set<Role> SUPPLIERS = Set.of(Role.SUPPLIER);
     private static final Set<Role> PART_FILES =
             Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR);
@@ -41,6 +42,8 @@ public final class PageAccess {
             Map.entry("/console/pulse", EVERYONE),
             Map.entry("/console/search.xhtml", EVERYONE),
             Map.entry("/console/numbers.xhtml", GOODS),
+            Map.entry("/console/flows.xhtml", CHANNELS),
+            Map.entry("/console/flows-export", CHANNELS),
             Map.entry("/console/units.xhtml", GOODS),
             Map.entry("/console/brands.xhtml", Set.of(Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/questions.xhtml", Set.of(Role.DISTRIBUTOR, Role.SUPPLIER)),

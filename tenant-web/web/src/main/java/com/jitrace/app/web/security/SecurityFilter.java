@@ -1,5 +1,8 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.UnlistedProxyWarning;
+
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -54,6 +57,8 @@ public class SecurityFilter implements Filter {
     private final LargeBodies largeBodies = new LargeBodies(Runtime.getRuntime().maxMemory());
     private final SignInSlots signIns = new SignInSlots();
     private final TrustedProxies proxies;
+    private final RegionSources regions;
+    private final UnlistedProxyWarning unlistedProxy;
     private final List<Rule> rules;
     private final BodyRule bodies;
     private final KeyScopes keyScopes;
@@ -73,6 +78,8 @@ public class SecurityFilter implements Filter {
         this.keyScopes = new KeyScopes(operations);
         HostRule hosts = new HostRule(settings);
         this.proxies = settings.proxies();
+        this.regions = settings.regions();
+        this.unlistedProxy = new UnlistedProxyWarning(proxies);
         this.rules = List.of(hosts, new PathRule(), new MethodRule(), bodies, new OriginRule(hosts));
         this.answerHeaders = new AnswerHeaders(settings.tls());
         this.sessions = sessions;
@@ -115,6 +122,8 @@ public class SecurityFilter implements Filter {
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) rawRequest;
         ClientAddress.find(request, proxies);
+        regions.attach(request, proxies);
+        unlistedProxy.examine(request);
         RequestFacts asked = RequestFacts.from(request);
         GuardedAnswer response = new GuardedAnswer(
                 (HttpServletResponse) rawResponse, asked.path(), answerHeaders.forPath(asked.path(), nonce(request)));

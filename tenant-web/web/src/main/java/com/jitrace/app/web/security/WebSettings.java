@@ -1,5 +1,7 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.web.security.address.RegionSources;
+
 import com.jitrace.app.web.security.address.TrustedProxies;
 import java.net.URI;
 import java.util.Optional;
@@ -12,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param baseUrl the public address, without a trailing slash
  * @param port on which it listens on this machine
  * @param proxies that may name the client of a request
+ * @param regions for guessing where a consumer is
  */
-public record WebSettings(URI baseUrl, int port, TrustedProxies proxies) {
+public record WebSettings(URI baseUrl, int port, TrustedProxies proxies, RegionSources regions) {
     public WebSettings {
         if (baseUrl.getHost() == null || !("http".equals(baseUrl.getScheme()) || "https".equals(baseUrl.getScheme()))) {
             throw new IllegalArgumentException("JITRACE_BASE_URL must be like https://name, not '" + baseUrl + "'");
@@ -41,7 +44,8 @@ public record WebSettings(URI baseUrl, int port, TrustedProxies proxies) {
                 Integer.parseInt(port),
                 read("JITRACE_PROXIES", property, environment)
                         .map(TrustedProxies::read)
-                        .orElse(TrustedProxies.NONE));
+                        .orElse(TrustedProxies.NONE),
+ RegionSources.read(read("JITRACE_REGION_HEADERS", property, environment), read("JITRACE_ADDRESS_DATABASE", property, environment)));
     }
 
     private static Optional<String> read(

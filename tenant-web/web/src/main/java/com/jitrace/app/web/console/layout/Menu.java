@@ -31,7 +31,7 @@ final class Menu {
         return switch (role) {
             case BRAND_ADMIN, BRAND_USER ->
                 List.of(
-                        new Section("overview", "home", "home", "numbers", "approvals"),
+                        new Section("overview", "home", "home", "numbers", "flows", "approvals"),
                         new Section("products", "box", "products", "parts", "bill", "suppliers"),
                         new Section("codes", "code", "codes"),
                         new Section("goods", "truck", "goods", "units", "incoming", "receive", "aside", "assemble"),
@@ -66,7 +66,7 @@ final class Menu {
                 List.of(
                         new Section("search", "find", "search"),
                         TRACE,
-                        new Section("reports", "say", "reports", "quality", "suppliers"),
+                        new Section("reports", "say", "reports", "flows", "quality", "suppliers"),
                         new Section("log", "lock", "security"));
         };
     }

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.security.address.RegionSources;
+
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
@@ -118,7 +120,7 @@ public class ItemsResource {
                 address.namedGtin(),
                 address.serial(),
                 region,
-                Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader));
+                Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader).withGuess(RegionSources.guess(http)));
         Verdict verdict = answer.verdict();
         if (verdict.state() == State.UNKNOWN) {
             guesses.unknownCode(address.serial());

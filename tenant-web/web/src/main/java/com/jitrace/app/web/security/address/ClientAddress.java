@@ -47,13 +47,13 @@ public final class ClientAddress {
                         .isPresent();
     }
 
-    private static Optional<InetAddress> peer(HttpServletRequest request) {
+    static Optional<InetAddress> peer(HttpServletRequest request) {
         return Optional.ofNullable(request.getRemoteAddr())
                 .map(address -> address.replaceFirst("%.*", ""))
                 .flatMap(IpNetwork::address);
     }
 
-    private static List<String> lines(HttpServletRequest request, String name) {
+    static List<String> lines(HttpServletRequest request, String name) {
         return Optional.ofNullable(request.getHeaders(name))
                 .map(Collections::list)
                 .map(List::copyOf)

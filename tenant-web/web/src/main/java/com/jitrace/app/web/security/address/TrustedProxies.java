@@ -66,7 +66,7 @@ public record TrustedProxies(List<IpNetwork> networks) {
         return known;
     }
 
-    private boolean trusts(InetAddress address) {
+    boolean trusts(InetAddress address) {
         return networks.stream().anyMatch(network -> network.contains(address));
     }
 

@@ -1,0 +1,135 @@
+package com.jitrace.app.channel.flow;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import com.jitrace.app.consumer.scananalysis.Concern;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.stream.LongStream;
+import java.util.Map;
+import org.hibernate.Session;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.stream.Stream;
+
+/**
+ * The sums for one filter, in the caller's transaction on a brand's database. The statements name their indexes, because the database otherwise
+ * prefers one that fits the grouping and then looks up each row.
+ *
+ * @param today days since 1970, UTC
+ */
+record ChannelQueries(Session session, ChannelFilter filter, long today) {
+    private static final int TOP_PLACES_MAX = 3;
+    private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
+
+    List<PlaceSum> places() {
+        Map<String, OutsideItems> outside = outside("place");
+        Map<String, CheckCounts> checks = checks("place");
+        return Stream.concat(checks.keySet().stream(), outside.keySet().stream())
+                .distinct()
+                .map(place -> new PlaceSum(
+                        place, checks.getOrDefault(place, CheckCounts.NONE), outside.getOrDefault(place, OutsideItems.NONE)))
+                .sorted(Comparator.comparingLong((PlaceSum sum) -> -sum.checks().all()).thenComparing(PlaceSum::place))
+                .toList();
+    }
+
+    List<DaySum> days() {
+        Map<String, OutsideItems> outside = outside("epoch_day");
+        Map<String, CheckCounts> checks = checks("epoch_day");
+        return LongStream.rangeClosed(firstDay(), today)
+                .mapToObj(day -> new DaySum(
+                        LocalDate.ofEpochDay(day),
+                        checks.getOrDefault(Long.toString(day), CheckCounts.NONE),
+                        outside.getOrDefault(Long.toString(day), OutsideItems.NONE)))
+                .toList();
+    }
+
+    List<GoodsFlow> flows() {
+        return mostFirst(outside("CONCAT(origin, ' ', place)"))
+                .map(sum -> {
+                    String[] ends = sum.getKey().split(" ", -1);
+                    return new GoodsFlow(ends[0], ends[1], sum.getValue());
+                })
+                .toList();
+    }
+
+    List<PartnerRank> partners() {
+        Map<String, OutsideItems> outside = outside("holder");
+        Map<String, Long> placed = Sql.of(
+                        "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
+                                + " WHERE holder IN (?) AND place <> '' AND ? GROUP BY holder",
+                        outside.keySet(),
+                        ofPeriodAndProduct())
+                .sums(session);
+        Map<String, List<String>> places = mostFirst(outside("CONCAT(holder, ' ', place)"))
+                .map(sum -> List.of(sum.getKey().split(" ", -1)))
+                .collect(Collectors.groupingBy(List::getFirst, Collectors.mapping(List::getLast, Collectors.toList())));
+        Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
+                .sums(session);
+        Map<String, String> names = byKey(
+                Sql.of("SELECT party_id, name FROM partner WHERE party_id IN (?)", outside.keySet()),
+                row -> row.getString(2));
+        return mostFirst(outside)
+                .map(sum -> new PartnerRank(
+                        sum.getKey(),
+                        names.getOrDefault(sum.getKey(), sum.getKey()),
+                        sum.getValue(),
+                        placed.getOrDefault(sum.getKey(), 0L),
+                        places.getOrDefault(sum.getKey(), List.of()).stream().limit(TOP_PLACES_MAX).toList(),
+                        alerts.getOrDefault(sum.getKey(), 0L)))
+                .toList();
+    }
+
+    OutsideItems allOutside() {
+        return outside("concern").values().stream().findFirst().orElse(OutsideItems.NONE);
+    }
+
+    /** The sums by day know no partner. A partner's checks are its sightings: one for each unsold item and place. */
+    private Map<String, CheckCounts> checks(String key) {
+        Sql query = filter.partner().isEmpty()
+                ? Sql.of(
+                        "SELECT " + key + ", SUM(checks), SUM(IF(place = '', 0, checks - guessed)), SUM(guessed)"
+                                + " FROM check_day IGNORE INDEX (check_day_place) WHERE checks > 0 AND ? GROUP BY 1",
+                        ofFilter())
+                : Sql.of(
+                        "SELECT " + key + ", COUNT(*), SUM(1 - guessed), SUM(guessed) FROM " + OF_PARTNERS
+                                + " WHERE place <> '' AND ? GROUP BY 1",
+                        ofFilter());
+        return byKey(query, row -> new CheckCounts(row.getLong(2), row.getLong(3), row.getLong(4)));
+    }
+
+    private Map<String, OutsideItems> outside(String key) {
+        return byKey(
+                Sql.of(
+                        "SELECT " + key + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
+                                + " FROM item_sighting FORCE INDEX (item_sighting_concern) WHERE concern = ? AND ? GROUP BY 1",
+                        Concern.OUTSIDE.name(),
+                        ofFilter()),
+                row -> new OutsideItems(row.getLong(2), row.getLong(2) - row.getLong(3)));
+    }
+
+    private Sql ofFilter() {
+        return ofPeriodAndProduct()
+                .andIf(!filter.partner().isEmpty(), "holder = ?", Sql.ascii(filter.partner()))
+                .andIf(!filter.place().isEmpty(), "? IN (place, LEFT(place, 2))", Sql.ascii(filter.place()));
+    }
+
+    private Sql ofPeriodAndProduct() {
+        return Sql.of("epoch_day BETWEEN ? AND ?", firstDay(), today)
+                .andIf(!filter.product().isEmpty(), "product_id = ?", Sql.ascii(filter.product()));
+    }
+
+    private long firstDay() {
+        return today - filter.days() + 1;
+    }
+
+    private <T> Map<String, T> byKey(Sql query, Sql.RowReader<T> value) {
+        return query.list(session, row -> Map.entry(row.getString(1), value.read(row))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static Stream<Map.Entry<String, OutsideItems>> mostFirst(Map<String, OutsideItems> sums) {
+        return sums.entrySet().stream()
+                .sorted(Comparator.comparingLong((Map.Entry<String, OutsideItems> sum) -> -sum.getValue().items())
+                        .thenComparing(Map.Entry::getKey));
+    }
+}

@@ -1,0 +1,17 @@
+package com.jitrace.app.channel.flow;
+
+import java.util.List;
+
+/**
+ * What left the channel of a partner.
+ *
+ * @param placedItems its unsold items that were checked with a place, anywhere
+ * @param topPlaces the ISO 3166-2 regions outside its territory with the most items, the first with most
+ */
+public record PartnerRank(
+        String party, String name, OutsideItems outside, long placedItems, List<String> topPlaces, long openAlerts) {
+    /** The share of the items outside among those with a place, rounded. */
+    public long percent() {
+        return Math.round(100.0 * outside.items() / Math.max(1, placedItems));
+    }
+}

@@ -1,0 +1,94 @@
+package com.jitrace.app.channel.flow;
+
+import com.jitrace.app.organisation.account.Allowed;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.tenancy.Databases;
+import java.time.Duration;
+import java.util.function.Function;
+import jakarta.inject.Inject;
+import java.util.List;
+import com.jitrace.app.organisation.account.Role;
+import org.hibernate.Session;
+import com.jitrace.app.organisation.tenancy.Sql;
+
+/** Reads where the signed-in brand's goods are checked. The sums are in the brand's own database, so no partner can reach them. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class ReadingChannels {
+    private static final int CHOICES_MAX = 500;
+
+    /** A product or partner that has checks. */
+    public record Subject(String id, String name) {}
+
+    /** What a filter can be set to. */
+    public record Choices(List<Subject> products, List<Subject> partners, List<String> countries) {}
+
+    private final Databases databases;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    ReadingChannels(Databases databases, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** The place with the most checks first. */
+    public List<PlaceSum> places(ChannelFilter filter) {
+        return read(filter, ChannelQueries::places);
+    }
+
+    /** The flow with the most items first. */
+    public List<GoodsFlow> flows(ChannelFilter filter) {
+        return read(filter, ChannelQueries::flows);
+    }
+
+    /** The partners with items outside their territory, the one with most first. */
+    public List<PartnerRank> partners(ChannelFilter filter) {
+        return read(filter, ChannelQueries::partners);
+    }
+
+    /** Each day of the period, the oldest first. */
+    public List<DaySum> days(ChannelFilter filter) {
+        return read(filter, ChannelQueries::days);
+    }
+
+    /** An item that was checked at several places counts once. */
+    public OutsideItems outside(ChannelFilter filter) {
+        return read(filter, ChannelQueries::allOutside);
+    }
+
+    /** The filter's own product and partner come first, so that they are among a long list's choices. */
+    public Choices choices(ChannelFilter filter) {
+        return databases.of(
+                user.required().organisation(),
+                session -> new Choices(
+                        subjects(session, "product", "id", "SELECT DISTINCT product_id FROM check_day", filter.product()),
+                        subjects(session, "partner", "party_id", "SELECT DISTINCT holder FROM item_sighting", filter.partner()),
+                        Sql.of("SELECT DISTINCT place FROM check_day").texts(session).stream()
+                                .filter(place -> !place.isEmpty())
+                                .map(place -> place.substring(0, 2))
+                                .distinct()
+                                .toList()));
+    }
+
+    private static List<Subject> subjects(Session session, String table, String id, String checked, String chosen) {
+        return Sql.of(
+                        "SELECT " + id + ", name FROM " + table + " WHERE " + id + " IN (?) OR " + id + " = ? ORDER BY "
+                                + id + " = ? DESC, name LIMIT ?",
+                        Sql.of(checked).texts(session),
+                        Sql.ascii(chosen),
+                        Sql.ascii(chosen),
+                        CHOICES_MAX)
+                .list(session, row -> new Subject(row.getString(1), row.getString(2)));
+    }
+
+    private <T> T read(ChannelFilter filter, Function<ChannelQueries, T> query) {
+        long today = Duration.ofMillis(clock.millis()).toDays();
+        return databases.of(
+                user.required().organisation(), session -> query.apply(new ChannelQueries(session, filter, today)));
+    }
+}

@@ -1,0 +1,65 @@
+package com.jitrace.app.geo;
+
+import java.util.Arrays;
+import java.util.concurrent.ConcurrentHashMap;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+
+/**
+ * The outlines of countries and regions (Natural Earth, public domain), which {@code src/build/outlines.mjs} makes. A file is read at its first use.
+ * Each line is {@code code;kind;x;y;left;top;right;bottom;path}.
+ */
+public final class Outlines {
+    private static final Map<String, List<Outline>> FILES = new ConcurrentHashMap<>();
+
+    private Outlines() {}
+
+    /** All countries, coarsely. */
+    public static List<Outline> world() {
+        return FILES.computeIfAbsent("world", Outlines::read);
+    }
+
+    /** The country itself, without a path, and then its parts; empty for an unknown country. */
+    public static List<Outline> of(String country) {
+        return country.matches("[A-Z]{2}") ? FILES.computeIfAbsent(country, Outlines::read) : List.of();
+    }
+
+    /** The outline of an ISO 3166 country or region, or else the centre of the region's cities. */
+    public static Optional<Outline> find(String code) {
+        return of(code.substring(0, Math.min(2, code.length()))).stream()
+                .filter(outline -> outline.code().equals(code))
+                .findFirst()
+                .or(() -> Regions.known(code)
+                        ? Cities.centre(code).map(point -> Outline.at(code, point))
+                        : Optional.empty());
+    }
+
+    private static List<Outline> read(String name) {
+        try (InputStream file = Outlines.class.getResourceAsStream("outlines/" + name + ".txt")) {
+            return file == null
+                    ? List.of()
+                    : new String(file.readAllBytes(), StandardCharsets.US_ASCII)
+                            .lines()
+                            .map(line -> outline(line.split(";", -1)))
+                            .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the outlines of " + name + " cannot be read", e);
+        }
+    }
+
+    private static Outline outline(String[] fields) {
+        int[] at = Arrays.stream(fields, 2, 8).mapToInt(Integer::parseInt).toArray();
+        return new Outline(
+                fields[0],
+                Outline.Kind.valueOf(fields[1]),
+                at[0],
+                at[1],
+                new Outline.Box(at[2], at[3], at[4], at[5]),
+                fields[8]);
+    }
+}

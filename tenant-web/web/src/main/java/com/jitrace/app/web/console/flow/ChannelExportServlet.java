@@ -1,0 +1,39 @@
+package com.jitrace.app.web.console.flow;
+
+import com.jitrace.app.channel.flow.ChannelTable;
+import com.jitrace.app.channel.flow.ExportingChannels;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import jakarta.inject.Inject;
+import com.jitrace.app.text.Language;
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
+import jakarta.servlet.annotation.WebServlet;
+
+/** Serves a table of the page Channels as a CSV file. */
+@WebServlet("/console/flows-export")
+public class ChannelExportServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ExportingChannels exporting;
+
+    @Inject
+    public ChannelExportServlet(ExportingChannels exporting) {
+        this.exporting = exporting;
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        UnaryOperator<String> parameter = name -> Optional.ofNullable(request.getParameter(name)).orElse("").strip();
+        ChannelTable table = ChannelAddress.table(parameter);
+        Language language = Language.named(parameter.apply("lang")).orElse(Language.ENGLISH);
+        byte[] file = exporting.csv(table, ChannelAddress.filter(parameter), language).getBytes(StandardCharsets.UTF_8);
+        response.setContentType("text/csv;charset=UTF-8");
+        response.setHeader("Content-Disposition", "attachment; filename=\"channels-" + table.id() + ".csv\"");
+        response.setContentLength(file.length);
+        response.getOutputStream().write(file);
+    }
+}

@@ -1,0 +1,66 @@
+package com.jitrace.app.web.console.flow;
+
+import java.text.Collator;
+import java.util.Comparator;
+import com.jitrace.app.web.console.insight.FilterOption;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import java.util.List;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import com.jitrace.app.channel.flow.ReadingChannels;
+import com.jitrace.app.geo.Regions;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.console.layout.Shell;
+import java.util.stream.Stream;
+
+/** The choices of the filters on the page Channels. */
+@Named
+@RequestScoped
+public class ChannelFilters {
+    private final ReadingChannels channels;
+    private final Here here;
+    private final Shell shell;
+    private ReadingChannels.@Nullable Choices choices;
+
+    @Inject
+    ChannelFilters(ReadingChannels channels, Here here, Shell shell) {
+        this.channels = channels;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<FilterOption> periods() {
+        return ChannelAddress.OTHER_DAYS.stream()
+                .map(days -> new FilterOption(days.toString(), shell.say("time.days", days)))
+                .toList();
+    }
+
+    public List<FilterOption> products() {
+        return options(choices().products());
+    }
+
+    public List<FilterOption> partners() {
+        return options(choices().partners());
+    }
+
+    /** The countries with checks, and the place in the address, which may be a region. */
+    public List<FilterOption> places() {
+        return Stream.concat(choices().countries().stream(), Stream.of(here.text("place")).filter(place -> !place.isEmpty()))
+                .distinct()
+                .map(code -> new FilterOption(code, Regions.name(code, shell.text().language())))
+                .sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(shell.locale())))
+                .toList();
+    }
+
+    private static List<FilterOption> options(List<ReadingChannels.Subject> subjects) {
+        return subjects.stream().map(one -> new FilterOption(one.id(), one.name())).toList();
+    }
+
+    private ReadingChannels.Choices choices() {
+        if (choices == null) {
+            choices = channels.choices(ChannelAddress.filter(here::text));
+        }
+        return choices;
+    }
+}

@@ -1,0 +1,131 @@
+package com.jitrace.app.web.console.flow;
+
+import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.CheckCounts;
+import java.util.stream.Collectors;
+import com.jitrace.app.channel.flow.DaySum;
+import com.jitrace.app.channel.flow.GoodsFlow;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import com.jitrace.app.text.Language;
+import java.util.List;
+import com.jitrace.app.insight.stock.ListPage;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.jitrace.app.channel.flow.OutsideItems;
+import com.jitrace.app.channel.flow.PartnerRank;
+import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.channel.flow.ReadingChannels;
+import com.jitrace.app.geo.Regions;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.console.layout.Shell;
+import java.util.stream.Stream;
+
+/** The page Channels, for the period, product, partner and country in the address. */
+@Named
+@RequestScoped
+public class ChannelsPage {
+    private static final int LEADERS_MAX = 6;
+
+    /** All that the page shows, read once for a request. */
+    private record Sums(
+            List<PlaceSum> places,
+            List<GoodsFlow> flows,
+            List<PartnerRank> partners,
+            List<DaySum> days,
+            OutsideItems outside,
+            Optional<ChannelMap> map,
+            boolean oneCountry) {}
+
+    private final ReadingChannels channels;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable Sums sums;
+
+    @Inject
+    ChannelsPage(ReadingChannels channels, Here here, Shell shell) {
+        this.channels = channels;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    private Sums sums() {
+        if (sums == null) {
+            ChannelFilter filter = ChannelAddress.filter(here::text);
+            List<PlaceSum> places = channels.places(filter);
+            List<GoodsFlow> flows = channels.flows(filter);
+            long countries = Stream.concat(places.stream().map(PlaceSum::place), flows.stream().map(GoodsFlow::from))
+                    .filter(place -> !place.isEmpty())
+                    .map(MapView::country)
+                    .distinct()
+                    .count();
+            sums = new Sums(places, flows, channels.partners(filter), channels.days(filter), channels.outside(filter),
+                    MapDrawing.of(places, flows, shell.text()), countries == 1);
+        }
+        return sums;
+    }
+
+    public CheckCounts checks() {
+        return sums().days().stream().map(DaySum::checks).reduce(CheckCounts.NONE, CheckCounts::plus);
+    }
+
+    public OutsideItems outside() {
+        return sums().outside();
+    }
+
+    /** The map, or nothing while no check has a place. */
+    public List<ChannelMap> maps() {
+        return sums().map().stream().toList();
+    }
+
+    public List<PartnerRank> leaders() {
+        return sums().partners().stream().limit(LEADERS_MAX).toList();
+    }
+
+    /** The width of a partner's bar. */
+    public long percentOfFirst(PartnerRank rank) {
+        return 100 * rank.outside().items() / sums().partners().getFirst().outside().items();
+    }
+
+    public String trend() {
+        return TrendChart.data(sums().days(), shell.text());
+    }
+
+    /** The configuration with which the chart starts. */
+    public String chart() {
+        return "{\"type\":\"bar\",\"data\":" + trend() + "}";
+    }
+
+    public String tab() {
+        return ChannelAddress.table(here::text).id();
+    }
+
+    /** The rows of the chosen table. */
+    public ListPage<?> page() {
+        return switch (ChannelAddress.table(here::text)) {
+            case PLACES -> ListPage.of(sums().places(), here.pageNumber());
+            case FLOWS -> ListPage.of(sums().flows(), here.pageNumber());
+            case PARTNERS -> ListPage.of(sums().partners(), here.pageNumber());
+            case DAYS -> ListPage.of(sums().days().reversed(), here.pageNumber());
+        };
+    }
+
+    /** The address of a table's CSV file, with this page's filters and language. */
+    public String export(String table) {
+        return here.with("tab", table).replace("flows.xhtml", "flows-export") + "&lang=" + shell.text().language().tag();
+    }
+
+    /** With its country, unless all places on the page are in one. */
+    public String place(String code) {
+        if (code.isEmpty()) {
+            return shell.say("flows.no-place");
+        }
+        Language language = shell.text().language();
+        return sums().oneCountry() ? Regions.shortName(code, language) : Regions.name(code, language);
+    }
+
+    public String places(List<String> codes) {
+        return codes.stream().map(this::place).collect(Collectors.joining(" · "));
+    }
+}

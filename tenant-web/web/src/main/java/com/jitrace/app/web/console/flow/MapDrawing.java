@@ -1,0 +1,193 @@
+package com.jitrace.app.web.console.flow;
+
+import java.util.ArrayList;
+import com.jitrace.app.channel.flow.CheckCounts;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import com.jitrace.app.channel.flow.GoodsFlow;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import com.jitrace.app.geo.Outline;
+import com.jitrace.app.geo.Outlines;
+import com.jitrace.app.channel.flow.OutsideItems;
+import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Texts;
+
+import com.jitrace.app.geo.Outline.Box;
+
+/** Lays out the {@link ChannelMap} of one view. */
+final class MapDrawing {
+    private static final int SHADES = 5;
+    private static final int ARROWS_MAX = 12;
+    private static final int LABELS_MAX = 40;
+    private static final int VISIBLE_PIXELS_MIN = 9;
+    private static final int LABEL_HEIGHT_PIXELS = 13;
+    private static final int LABEL_BELOW_PIXELS = 14;
+    private static final double BEND = 0.2;
+    private static final double ARROW_PIXELS_MIN = 1.5;
+    private static final double ARROW_PIXELS_MAX = 5;
+    private static final Box SOUTH_CHINA_SEA = new Box(28_600, 15_400, 30_300, 17_750);
+
+    private final MapView view;
+    private final Texts texts;
+    /** The regions in sight that have checks, the one with most first. */
+    private final Map<String, PlaceSum> sums = new LinkedHashMap<>();
+
+    private final List<Outline> checked = new ArrayList<>();
+    private final List<ChannelMap.Shade> shades;
+
+    private MapDrawing(MapView view, List<PlaceSum> places, Texts texts) {
+        this.view = view;
+        this.texts = texts;
+        for (PlaceSum sum : places) {
+            Outlines.find(sum.place()).filter(view::shows).ifPresent(outline -> {
+                sums.put(sum.place(), sum);
+                checked.add(outline);
+            });
+        }
+        this.shades = shades(sums.values().stream().mapToLong(sum -> sum.checks().all()).max().orElse(0));
+    }
+
+    /** Empty while no check has a place. */
+    static Optional<ChannelMap> of(List<PlaceSum> places, List<GoodsFlow> flows, Texts texts) {
+        return MapView.of(places, flows).map(view -> new MapDrawing(view, places, texts).draw(flows));
+    }
+
+    private ChannelMap draw(List<GoodsFlow> flows) {
+        List<Outline> parts = view.countries().stream()
+                .flatMap(country -> Outlines.of(country).stream())
+                .filter(view::shows)
+                .toList();
+        String atSea = parts.stream()
+                .filter(part -> part.kind() == Outline.Kind.AT_SEA)
+                .map(Outline::path)
+                .collect(Collectors.joining());
+        boolean inset = view.countries().getFirst().equals("CN") && view.box().bottom() < SOUTH_CHINA_SEA.bottom();
+        return new ChannelMap(
+                MapView.viewBox(view.box()),
+                Outlines.world().stream().filter(view::shows).map(Outline::path).toList(),
+                areas(parts),
+                atSea,
+                inset ? MapView.viewBox(SOUTH_CHINA_SEA) : "",
+                checked.reversed().stream()
+                        .filter(region -> isSmall(region) || !view.countries().contains(MapView.country(region.code())))
+                        .map(region -> new ChannelMap.Dot(view.x(region), view.y(region), style(region), title(region)))
+                        .toList(),
+                arrows(flows),
+                labels(),
+                shades);
+    }
+
+    /** Districts lie over their regions, and marked borders over those of the neighbours. */
+    private List<ChannelMap.Area> areas(List<Outline> parts) {
+        return parts.stream()
+                .filter(part -> part.kind() == Outline.Kind.REGION
+                        || (part.kind() == Outline.Kind.DISTRICT && sums.containsKey(part.code())))
+                .sorted(Comparator.comparing(Outline::kind)
+                        .thenComparing(part -> sum(part).outside().items() > 0)
+                        .thenComparing(part -> sums.containsKey(part.code())))
+                .map(part -> new ChannelMap.Area(part.code(), part.path(), style(part), title(part)))
+                .toList();
+    }
+
+    private boolean isSmall(Outline region) {
+        return region.path().isEmpty()
+                || Math.max(region.box().width(), region.box().height()) * view.pixelsPerUnit() < VISIBLE_PIXELS_MIN;
+    }
+
+    private PlaceSum sum(Outline region) {
+        return sums.getOrDefault(region.code(), new PlaceSum(region.code(), CheckCounts.NONE, OutsideItems.NONE));
+    }
+
+    /** The steps grow as squares, so that one large market does not leave all others pale. */
+    private static List<ChannelMap.Shade> shades(long most) {
+        List<ChannelMap.Shade> shades = new ArrayList<>();
+        long from = 1;
+        for (int number = 1; number <= SHADES; number++) {
+            long to = most * number * number / (SHADES * SHADES);
+            if (to >= from) {
+                shades.add(new ChannelMap.Shade(number, from, to));
+                from = to + 1;
+            }
+        }
+        return List.copyOf(shades);
+    }
+
+    private String style(Outline region) {
+        PlaceSum sum = sum(region);
+        int shade = shades.stream()
+                .filter(one -> sum.checks().all() >= one.from())
+                .mapToInt(ChannelMap.Shade::number)
+                .max()
+                .orElse(0);
+        return "shade-" + shade + (sum.outside().items() > 0 ? " outside" : "");
+    }
+
+    private String title(Outline region) {
+        PlaceSum sum = sum(region);
+        return region.code().isEmpty()
+                ? ""
+                : texts.say("flows.map.region", name(region.code()), sum.checks().all(), sum.checks().guessed(), sum.outside().items());
+    }
+
+    private String name(String region) {
+        return Regions.shortName(region, texts.language());
+    }
+
+    private List<ChannelMap.Arrow> arrows(List<GoodsFlow> flows) {
+        long most = flows.stream().mapToLong(flow -> flow.outside().items()).max().orElse(1);
+        return flows.stream()
+                .flatMap(flow -> Outlines.find(flow.from())
+                        .flatMap(from -> Outlines.find(flow.to())
+                                .filter(to -> view.shows(from) || view.shows(to))
+                                .map(to -> arrow(flow, from, to, most)))
+                        .stream())
+                .limit(ARROWS_MAX)
+                .toList()
+                .reversed();
+    }
+
+    /** Bent to its left, so that flows in both directions do not cover each other. */
+    private ChannelMap.Arrow arrow(GoodsFlow flow, Outline from, Outline to, long most) {
+        int x = view.x(to);
+        int y = view.y(to);
+        double bendX = (view.x(from) + x) / 2.0 + (y - view.y(from)) * BEND;
+        double bendY = (view.y(from) + y) / 2.0 - (x - view.x(from)) * BEND;
+        double width = ARROW_PIXELS_MIN + (ARROW_PIXELS_MAX - ARROW_PIXELS_MIN) * flow.outside().items() / most;
+        double direction = Math.atan2(y - bendY, x - bendX);
+        double backX = (6 + 1.5 * width) * Math.cos(direction);
+        double backY = (6 + 1.5 * width) * Math.sin(direction);
+        OutsideItems items = flow.outside();
+        return new ChannelMap.Arrow(
+                String.format(Locale.ROOT, "M%d %dQ%.0f %.0f %.1f %.1f", view.x(from), view.y(from), bendX, bendY, x - backX, y - backY),
+                String.format(Locale.ROOT, "M%d %dl%.1f %.1f %.1f %.1fz", x, y, -backX - backY / 2, -backY + backX / 2, backY, -backX),
+                Math.round(width * 10) / 10.0,
+                items.guessed() == items.items() ? "guessed" : "",
+                texts.say("flows.map.flow", name(flow.from()), name(flow.to()), items.items(), items.guessed()));
+    }
+
+    /** Names the regions with most items outside, then those with most checks, as far as the names do not cover each other. */
+    private List<ChannelMap.Label> labels() {
+        List<ChannelMap.Label> labels = new ArrayList<>();
+        List<Box> taken = new ArrayList<>();
+        for (Outline region : checked.stream()
+                .sorted(Comparator.comparingLong(one -> -sum(one).outside().items()))
+                .limit(LABELS_MAX)
+                .toList()) {
+            String name = name(region.code());
+            int half = name.chars().map(letter -> Character.isIdeographic(letter) ? 12 : 6).sum() / 2 + 1;
+            int x = Math.max(half, Math.min(view.x(region), MapView.WIDTH - half));
+            int y = view.y(region) + (isSmall(region) || sum(region).outside().items() > 0 ? LABEL_BELOW_PIXELS : 4);
+            Box room = new Box(x - half, y - LABEL_HEIGHT_PIXELS, x + half, y);
+            if (taken.stream().noneMatch(room::overlaps)) {
+                taken.add(room);
+                labels.add(new ChannelMap.Label(x, y, name));
+            }
+        }
+        return List.copyOf(labels);
+    }
+}

@@ -1,0 +1,108 @@
+package com.jitrace.app.web.console.flow;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import com.jitrace.app.channel.flow.GoodsFlow;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import com.jitrace.app.geo.Outline;
+import com.jitrace.app.geo.Outlines;
+import com.jitrace.app.channel.flow.PlaceSum;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+
+import com.jitrace.app.geo.Outline.Box;
+import java.util.function.ToLongFunction;
+
+/**
+ * The part of the world that the map shows.
+ *
+ * @param countries those that are drawn with their regions
+ */
+record MapView(Box box, List<String> countries) {
+    /** The map is drawn for this size in pixels; the browser scales it. */
+    static final int WIDTH = 720;
+
+    static final int HEIGHT = 500;
+
+    private static final double MARGIN = 1.07;
+    private static final int WIDTH_UNITS_MIN = 120;
+    private static final int COUNTRIES_MAX = 12;
+    /** A few checks by travellers must not zoom the map out to the whole world. */
+    private static final double SHOWN_SHARE_MIN = 0.9;
+
+    /** Shows the countries with most of the checks and most of the flows; empty if none of them has an outline. */
+    static Optional<MapView> of(List<PlaceSum> places, List<GoodsFlow> flows) {
+        List<PlaceSum> placed = places.stream().filter(sum -> !sum.place().isEmpty()).toList();
+        List<GoodsFlow> drawn = flows.stream().filter(flow -> !flow.from().isEmpty()).toList();
+        List<String> main = Stream.of(
+                        mostOf(placed, PlaceSum::place, sum -> sum.checks().all()),
+                        mostOf(flows, GoodsFlow::to, flow -> flow.outside().items()),
+                        mostOf(drawn, GoodsFlow::from, flow -> flow.outside().items()))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        List<String> regions = placed.stream().map(PlaceSum::place).toList();
+        return Stream.concat(main.stream(), regions.stream().filter(region -> main.contains(country(region))))
+                .flatMap(code -> Outlines.find(code).stream())
+                .map(Outline::box)
+                .reduce(Box::with)
+                .map(box -> new MapView(
+                        framed(box),
+                        Stream.concat(main.stream(), regions.stream().map(MapView::country))
+                                .distinct()
+                                .limit(COUNTRIES_MAX)
+                                .toList()));
+    }
+
+    private static <T> List<String> mostOf(List<T> all, Function<T, String> region, ToLongFunction<T> count) {
+        Map<String, Long> byCountry = all.stream()
+                .collect(Collectors.groupingBy(region.andThen(MapView::country), TreeMap::new, Collectors.summingLong(count)));
+        double missing = SHOWN_SHARE_MIN * all.stream().mapToLong(count).sum();
+        List<String> most = new ArrayList<>();
+        for (Map.Entry<String, Long> country : byCountry.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .toList()) {
+            if (missing > 0) {
+                most.add(country.getKey());
+                missing -= country.getValue();
+            }
+        }
+        return most;
+    }
+
+    private static Box framed(Box content) {
+        double fitting = Math.max(content.width(), (double) content.height() * WIDTH / HEIGHT);
+        int width = (int) Math.max(WIDTH_UNITS_MIN, MARGIN * fitting);
+        int height = width * HEIGHT / WIDTH;
+        int left = content.left() - (width - content.width()) / 2;
+        int top = content.top() - (height - content.height()) / 2;
+        return new Box(left, top, left + width, top + height);
+    }
+
+    static String country(String region) {
+        return region.substring(0, 2);
+    }
+
+    double pixelsPerUnit() {
+        return (double) WIDTH / box.width();
+    }
+
+    int x(Outline outline) {
+        return (int) Math.round((outline.x() - box.left()) * pixelsPerUnit());
+    }
+
+    int y(Outline outline) {
+        return (int) Math.round((outline.y() - box.top()) * pixelsPerUnit());
+    }
+
+    boolean shows(Outline outline) {
+        return box.overlaps(outline.box());
+    }
+
+    static String viewBox(Box box) {
+        return box.left() + " " + box.top() + " " + box.width() + " " + box.height();
+    }
+}

@@ -1,0 +1,138 @@
+package com.jitrace.app.web.rest.insight;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.channel.flow.ChannelFilter;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import jakarta.ws.rs.QueryParam;
+import com.jitrace.app.channel.flow.ReadingChannels;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.organisation.account.Role;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.web.rest.Slice;
+
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+
+/** Where the brand's goods are checked, and which have left their partner's territory. */
+@Path("channels")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class ChannelsResource {
+    private static final String OUTSIDE = "Unsold items that were checked outside their partner's territory";
+    private static final String OUTSIDE_GUESSED = "Those of them whose place is only a guess";
+    private static final String CHECKS = "All checks; with a partner, one for each of its unsold items and place";
+    private static final String NAMED = "Checks whose place the consumer named";
+    private static final String GUESSED = "Checks whose place was guessed from the address";
+
+    /** The parameters that all sums take. */
+    public static class ChannelParameters {
+        @Parameter(description = "The period: so many days up to today, at most 366")
+        @QueryParam("days")
+        @DefaultValue("30")
+        String days = "";
+
+        @Parameter(description = "Only the product with this id")
+        @QueryParam("product")
+        @DefaultValue("")
+        String product = "";
+
+        @Parameter(description = "Only items that this party held")
+        @QueryParam("partner")
+        @DefaultValue("")
+        String partner = "";
+
+        @Parameter(description = "Only checks in this country or region, like CN or CN-GD")
+        @QueryParam("place")
+        @DefaultValue("")
+        String place = "";
+
+        ChannelFilter filter() {
+            int period = Slice.number("days", days, 1);
+            if (period > ChannelFilter.DAYS_MAX) {
+                throw Requests.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + ChannelFilter.DAYS_MAX + ".");
+            }
+            return new ChannelFilter(period, product, partner, place);
+        }
+    }
+
+    public record ChannelPlaceRow(
+            @Schema(description = "ISO 3166-2; empty for checks without a place") String place,
+            @Schema(description = CHECKS) long checks,
+            @Schema(description = NAMED) long named,
+            @Schema(description = GUESSED) long guessed,
+            @Schema(description = OUTSIDE) long outside,
+            @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
+
+    public record ChannelFlowRow(
+            @Schema(description = "The region where the items were last recorded; empty if the record names none") String from,
+            @Schema(description = "The region where they were checked") String to,
+            @Schema(description = OUTSIDE) long outside,
+            @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
+
+    public record ChannelPartnerRow(
+            String party,
+            String name,
+            @Schema(description = OUTSIDE) long outside,
+            @Schema(description = OUTSIDE_GUESSED) long outsideGuessed,
+            @Schema(description = "Its unsold items that were checked with a place, anywhere") long placedItems,
+            @Schema(description = "Up to three regions outside its territory, the one with most items first") List<String> topPlaces,
+            long openAlerts) {}
+
+    public record ChannelDayRow(
+            @Schema(description = "Like 2026-03-31, UTC") String day,
+            @Schema(description = CHECKS) long checks,
+            @Schema(description = NAMED) long named,
+            @Schema(description = GUESSED) long guessed,
+            @Schema(description = OUTSIDE) long outside,
+            @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
+
+    @Inject
+    private ReadingChannels channels;
+
+    @GET
+    @Path("places")
+    @Operation(operationId = "getChannelPlaces", summary = "Sum up checks by region")
+    public List<ChannelPlaceRow> places(@BeanParam ChannelParameters asked) {
+        return channels.places(asked.filter()).stream()
+                .map(sum -> new ChannelPlaceRow(sum.place(), sum.checks().all(), sum.checks().named(), sum.checks().guessed(),
+                        sum.outside().items(), sum.outside().guessed()))
+                .toList();
+    }
+
+    @GET
+    @Path("flows")
+    @Operation(operationId = "getChannelFlows", summary = "Sum up diverted items by their way")
+    public List<ChannelFlowRow> flows(@BeanParam ChannelParameters asked) {
+        return channels.flows(asked.filter()).stream()
+                .map(flow -> new ChannelFlowRow(flow.from(), flow.to(), flow.outside().items(), flow.outside().guessed()))
+                .toList();
+    }
+
+    @GET
+    @Path("partners")
+    @Operation(operationId = "getChannelPartners", summary = "Rank partners by diverted items")
+    public List<ChannelPartnerRow> partners(@BeanParam ChannelParameters asked) {
+        return channels.partners(asked.filter()).stream()
+                .map(rank -> new ChannelPartnerRow(rank.party(), rank.name(), rank.outside().items(), rank.outside().guessed(),
+                        rank.placedItems(), rank.topPlaces(), rank.openAlerts()))
+                .toList();
+    }
+
+    @GET
+    @Path("days")
+    @Operation(operationId = "getChannelDays", summary = "Sum up checks by day")
+    public List<ChannelDayRow> days(@BeanParam ChannelParameters asked) {
+        return channels.days(asked.filter()).stream()
+                .map(sum -> new ChannelDayRow(sum.day().toString(), sum.checks().all(), sum.checks().named(), sum.checks().guessed(),
+                        sum.outside().items(), sum.outside().guessed()))
+                .toList();
+    }
+}
