@@ -114,3 +114,16 @@ CREATE TABLE alert (
   KEY alert_changed (changed_at),
   KEY alert_item (ref, item_index)
 ) DEFAULT CHARSET utf8mb4 COLLATE utf8mb4_unicode_ci;
+
+-- A partner tried to receive or sell items that the record has with `holder`.
+CREATE TABLE refused_attempt (
+  party CHAR(32) CHARACTER SET ascii NOT NULL,
+  ref CHAR(5) CHARACTER SET ascii NOT NULL,
+  first_index INT NOT NULL,
+  last_index INT NOT NULL,
+  act VARCHAR(16) CHARACTER SET ascii NOT NULL,
+  place VARCHAR(6) CHARACTER SET ascii NOT NULL,
+  holder CHAR(32) CHARACTER SET ascii NOT NULL,
+  attempted_at BIGINT NOT NULL,
+  PRIMARY KEY (party, ref, first_index, last_index, act)
+) DEFAULT CHARSET utf8mb4 COLLATE utf8mb4_unicode_ci;

@@ -13,6 +13,7 @@ final class Probes {
      */
     record Probe(String method, String row, String path, String type, String body, Kind kind) {}
 
+    private static final String CASES = "numbered from 1 in each brand's own database: see CasesIT";
     private static final String JSON = "application/json";
     private static final String PLACE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"";
 
@@ -39,7 +40,22 @@ final class Probes {
             Map.entry(
                     "/api/v1/receipts/reports/decisions",
                     "a report stands in the databases of its sender and its receiver alone: see DeliveriesIT"),
-            Map.entry("/api/v1/part-orders/{id}/cancellations", "orders of parts: see PurchasingIT"),
+            Map.entry("/api/v1/alerts/{id}/case", CASES),
+Map.entry("/api/v1/alerts/{id}/items", CASES),
+Map.entry("/api/v1/alerts/{id}/items.csv", CASES),
+Map.entry("/api/v1/alerts/{id}/checks", CASES),
+Map.entry("/api/v1/alerts/{id}/reports", CASES),
+Map.entry("/api/v1/alerts/{id}/photos/{sha256}", CASES),
+Map.entry("/api/v1/alerts/{id}/evidence", CASES),
+Map.entry("/api/v1/alerts/{id}/assignments", CASES),
+Map.entry("/api/v1/alerts/{id}/notes", CASES),
+Map.entry("/api/v1/alerts/{id}/photos", CASES),
+Map.entry("/api/v1/alerts/{id}/questions", CASES),
+Map.entry("/api/v1/alerts/{id}/decisions", CASES),
+Map.entry("/api/v1/marks", "marks, questions and reports: see CasesIT"),
+Map.entry("/api/v1/questions/{id}/answers", "marks, questions and reports: see CasesIT"),
+Map.entry("/api/v1/reports/closings", "marks, questions and reports: see CasesIT"),
+Map.entry("/api/v1/part-orders/{id}/cancellations", "orders of parts: see PurchasingIT"),
             Map.entry("/api/v1/part-orders/{id}/promises", "orders of parts: see PurchasingIT"),
             Map.entry("/api/v1/part-returns/{id}/receipts", "returns of parts: see PurchasingIT"),
             Map.entry("/api/v1/claims/{id}/readings", "claims: see PurchasingIT"),

@@ -7,7 +7,7 @@ public final class Busy extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    Busy(int slots, long waitMillisMax) {
+    public Busy(int slots, long waitMillisMax) {
         super("all " + slots + " slots stayed taken for " + waitMillisMax + " ms");
     }
 }

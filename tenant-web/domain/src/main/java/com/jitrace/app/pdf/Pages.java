@@ -32,6 +32,7 @@ final class Pages {
 
     private final PDDocument pdf;
     private final Fonts fonts;
+    private final int pagesMax;
     private final Clock clock;
     private final long until;
     private final Tags tags = new Tags();
@@ -40,7 +41,8 @@ final class Pages {
     private float y;
 
     /** @param until milliseconds since 1970, UTC; drawing throws {@link TooSlow} after this time */
-    Pages(PDDocument pdf, Fonts fonts, Clock clock, long until) throws IOException {
+    Pages(PDDocument pdf, Fonts fonts, Clock clock, long until, int pagesMax) throws IOException {
+        this.pagesMax = pagesMax;
         this.pdf = pdf;
         this.fonts = fonts;
         this.clock = clock;
@@ -77,8 +79,8 @@ final class Pages {
 
     private void turn() throws IOException {
         close();
-        if (pdf.getNumberOfPages() >= Paper.PAGES_MAX) {
-            throw new IllegalStateException("a paper of more than " + Paper.PAGES_MAX + " pages");
+        if (pdf.getNumberOfPages() >= pagesMax) {
+            throw new IllegalStateException("a paper of more than " + pagesMax + " pages");
         }
         page = new PDPage(PDRectangle.A4);
         pdf.addPage(page);

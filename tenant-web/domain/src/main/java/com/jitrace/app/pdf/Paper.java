@@ -37,16 +37,21 @@ public final class Paper implements AutoCloseable {
     private final List<Attachment> attachments = new ArrayList<>();
     private @Nullable PDStructureElement list;
 
-    private Paper(PDDocument pdf, About about, Clock clock) throws IOException {
+    private Paper(PDDocument pdf, About about, Clock clock, int pagesMax) throws IOException {
         this.pdf = pdf;
         this.fonts = new Fonts(pdf);
-        this.pages = new Pages(pdf, fonts, clock, clock.millis() + DRAWING_MILLIS_MAX);
+        this.pages = new Pages(pdf, fonts, clock, clock.millis() + DRAWING_MILLIS_MAX, pagesMax);
         this.lines = new Lines(fonts, about.language());
         Particulars.write(pdf, about);
     }
 
     public static Paper begin(About about, Clock clock) {
-        return drawn(() -> new Paper(new PDDocument(), about, clock));
+        return begin(about, clock, PAGES_MAX);
+    }
+
+    /** For a document that may be longer. */
+    public static Paper begin(About about, Clock clock, int pagesMax) {
+        return drawn(() -> new Paper(new PDDocument(), about, clock, pagesMax));
     }
 
     private interface Drawing<T> {
@@ -90,6 +95,21 @@ public final class Paper implements AutoCloseable {
             square.setAlternateDescription(address);
             pages.squares(Square.of(address), Pages.LEFT + Pages.WIDTH - SQUARE, SQUARE, square);
             pages.moveTo(Math.min(end, top - SQUARE));
+            return this;
+        });
+    }
+
+    /** Writes the heading without an address. */
+    public void title(String kicker, String title) {
+        note(kicker);
+        drawn(() -> text(title, Pages.LEFT, Pages.WIDTH, Style.TITLE, part("H1")));
+        gap();
+    }
+
+    /** @param shares of the page's width for each column, in any unit */
+    public void table(List<Integer> shares, List<String> header, List<List<String>> rows) {
+        drawn(() -> {
+            new PaperTable(pages, lines, part("Table"), shares).draw(header, rows);
             return this;
         });
     }

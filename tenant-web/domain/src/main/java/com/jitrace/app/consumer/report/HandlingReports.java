@@ -1,5 +1,9 @@
 package com.jitrace.app.consumer.report;
 
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.insight.stock.ListPage;
+import java.util.OptionalInt;
+
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -18,33 +22,67 @@ public class HandlingReports {
     public static final int ANSWER_CHARACTERS_MAX = 1_000;
     public static final int ROWS_MAX = 200;
 
+    /** Most reports that are closed with one answer. */
+    public static final int CLOSED_REPORTS_MAX = 5_000;
+
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final Events events;
 
     @Inject
-    HandlingReports(Databases databases, CurrentUser user, Clock clock) {
+    HandlingReports(Databases databases, CurrentUser user, Clock clock, Events events) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.events = events;
     }
 
     /** The reports, newest first; at most 200. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public List<ProblemReport> all() {
-        return all(0);
+        return all(ReportFilter.ALL, 0);
     }
 
-    /** The same after the first {@code offset}. */
+    /** Those that fit a filter, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
-    public List<ProblemReport> all(int offset) {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery(
-                                "from ProblemReport r order by r.reportedAt desc, r.id", ProblemReport.class)
-                        .setFirstResult(offset)
-                        .setMaxResults(ROWS_MAX)
-                        .list());
+    public List<ProblemReport> all(ReportFilter filter, int offset) {
+        return databases.of(user.required().organisation(), session -> new StoredReports(session).list(filter.condition(), offset, ROWS_MAX));
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
+    public ListPage<ProblemReport> page(ReportFilter filter, int number) {
+        return databases.of(user.required().organisation(), session -> new StoredReports(session).page(filter.condition(), number));
+    }
+
+    /** The ids of the reports that fit a filter, are not closed, and had come by this time in milliseconds since 1970. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
+    public List<String> unclosed(ReportFilter filter, long until) {
+        return databases.of(user.required().organisation(), session -> new StoredReports(session)
+                .unclosed(filter.condition().andIf(true, "r.reported_at <= ?", until), CLOSED_REPORTS_MAX));
+    }
+
+    /**
+     * Closes reports with one answer, and deletes their contact data. A report that is closed already keeps its answer.
+     *
+     * @return how many were closed; empty when the answer is blank or too long, or the reports are too many
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
+    public OptionalInt close(List<String> ids, String answer) {
+        String tidy = answer.strip();
+        if (tidy.isEmpty() || tidy.length() > ANSWER_CHARACTERS_MAX || ids.size() > CLOSED_REPORTS_MAX) {
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of(databases.of(user.required().organisation(), session -> {
+            List<String> open = Sql.of("SELECT id FROM problem_report WHERE id IN (?) AND status <> 'CLOSED' FOR UPDATE",
+                    ids.stream().map(Sql::ascii).toList()).texts(session);
+            if (!open.isEmpty()) {
+                long now = clock.millis();
+                Sql.of("UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)", tidy, now, open).execute(session);
+                events.publish(session, new ReportsClosed(open.getFirst(), open.size(), now));
+            }
+            return open.size();
+        }));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
@@ -88,6 +126,9 @@ public class HandlingReports {
         return databases.of(user.required().organisation(), session -> {
             Optional<ProblemReport> report = Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
             report.ifPresent(one -> one.become(status, tidy, clock.millis()));
+            if (report.isPresent() && status == ReportStatus.CLOSED) {
+                events.publish(session, new ReportsClosed(id, 1, clock.millis()));
+            }
             return report.isPresent();
         });
     }

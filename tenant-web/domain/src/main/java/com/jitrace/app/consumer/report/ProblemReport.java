@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.report;
 
+import com.jitrace.app.goods.code.IssuedItem;
+
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -18,6 +20,9 @@ public class ProblemReport {
     private String gtin;
     private String serial;
     private String seen;
+    private String ref = "";
+    private int itemIndex = -1;
+    private String productId = "";
 
     @Enumerated(EnumType.STRING)
     private ReportKind kind;
@@ -74,6 +79,28 @@ public class ProblemReport {
      * @param seen the verdict's state at that moment
      */
     public record Subject(String gtin, String serial, String seen) {}
+
+    /** Names the item, in the database of its brand. */
+    void concern(IssuedItem item) {
+        this.ref = item.ref();
+        this.itemIndex = item.index();
+        this.productId = item.productId();
+    }
+
+    /** The item's batch, or "" when the item is not known. */
+    public String ref() {
+        return ref;
+    }
+
+    /** The item's index in its batch, or -1. */
+    public int itemIndex() {
+        return itemIndex;
+    }
+
+    /** The item's product, or "". */
+    public String productId() {
+        return productId;
+    }
 
     /** Stores how to contact the consumer; it is deleted when the report is closed. */
     void reach(String contact) {

@@ -15,7 +15,7 @@ public record ReportFile(ProblemReport report, Optional<Answered> answered, List
         photos = List.copyOf(photos);
     }
 
-    static ReportFile of(Session session, ProblemReport report) {
+    public static ReportFile of(Session session, ProblemReport report) {
         return new ReportFile(
                 report,
                 Optional.ofNullable(session.find(ReportAnswer.class, report.id()))

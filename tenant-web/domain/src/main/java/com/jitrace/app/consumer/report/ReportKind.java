@@ -13,6 +13,8 @@ public enum ReportKind {
     OPENED,
     /** The item is offered as new although it is recorded as sold, recalled or not released. */
     OFFERED_WRONGLY,
+    /** The seller is not among those that the brand names. */
+    UNAUTHORISED_SELLER,
     /** The product itself is faulty. */
     FAULTY,
     OTHER;

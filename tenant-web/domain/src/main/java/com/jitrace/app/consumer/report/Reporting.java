@@ -1,5 +1,8 @@
 package com.jitrace.app.consumer.report;
 
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -53,23 +56,23 @@ public class Reporting {
         }
     }
 
-    private final Databases databases;
+    private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final CodeLookup codeLookup;
-    private final Clock clock;
+    private final Events events;
     private final RandomGenerator random;
 
     @Inject
     Reporting(
-            Databases databases,
+            UnitOfWork unitOfWork,
             Organisations organisations,
             CodeLookup codeLookup,
-            Clock clock,
+            Events events,
             RandomGenerator random) {
-        this.databases = databases;
+        this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
-        this.clock = clock;
+        this.events = events;
         this.random = random;
     }
 
@@ -84,8 +87,8 @@ public class Reporting {
         if (uploads.size() > PHOTOS_MAX) {
             faults.add("report.photos-many");
         }
-        Optional<OrganisationId> reader =
-                brand(subject).filter(brand -> !organisations.hasEnded(brand)).or(this::operators);
+        Optional<IssuedItem> item = item(subject).filter(issued -> !organisations.hasEnded(issued.brand()));
+        Optional<OrganisationId> reader = item.map(IssuedItem::brand).or(this::operators);
         if (reader.isEmpty()) {
             faults.add("report.nobody");
         }
@@ -101,14 +104,15 @@ public class Reporting {
         }
         String token = secret();
         ProblemReport report = new ProblemReport(
-                new ProblemReport.Names(secret(), hash(token), reference()), subject, words, clock.millis());
-        return databases.of(reader.orElseThrow(), session -> keep(session, report, photos, answered))
+                new ProblemReport.Names(secret(), hash(token), reference()), subject, words, unitOfWork.now());
+        item.ifPresent(report::concern);
+        return unitOfWork.inDatabaseOf(reader.orElseThrow(), session -> keep(session, report, photos, answered))
                 ? new Reported(report.reference(), token)
                 : new NotReported(List.of("report.full"));
     }
 
     /** False when the organisation has too many new reports. */
-    private static boolean keep(Session session, ProblemReport report, List<CleanPhoto> photos, Answered answered) {
+    private boolean keep(Session session, ProblemReport report, List<CleanPhoto> photos, Answered answered) {
         if (HandlingReports.count(session, ReportStatus.NEW) >= NEW_MAX) {
             return false;
         }
@@ -116,18 +120,19 @@ public class Reporting {
         session.persist(new ReportAnswer(report.id(), answered));
         photos.forEach(photo -> session.persist(
                 new ReportPhoto(report.id(), Hash.over(photo.jpeg()).hex(), photo.jpeg())));
+        events.publish(session, new ReportReceived(report.id(), report.words().kind().name()));
         return true;
     }
 
     /** The report with this token about this code. */
     public Optional<ProblemReport> find(ProblemReport.Subject subject, String token) {
-        return keeper(subject, token).flatMap(id -> databases.of(id, session -> found(session, token)));
+        return keeper(subject, token).flatMap(id -> unitOfWork.inDatabaseOf(id, session -> found(session, token)));
     }
 
     /** The same with its photos and the verdict of that time. */
     public Optional<ReportFile> file(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
-                .flatMap(id -> databases.of(
+                .flatMap(id -> unitOfWork.inDatabaseOf(
                         id, session -> found(session, token).map(report -> ReportFile.of(session, report))));
     }
 
@@ -138,7 +143,7 @@ public class Reporting {
             return false;
         }
         return keeper(subject, token)
-                .map(id -> databases.of(id, session -> {
+                .map(id -> unitOfWork.inDatabaseOf(id, session -> {
                     Optional<ProblemReport> report =
                             found(session, token).filter(one -> one.status() != ReportStatus.CLOSED);
                     report.ifPresent(one -> one.reach(tidy));
@@ -155,14 +160,14 @@ public class Reporting {
 
     /** The organisation that has the report with this token, if any has. */
     private Optional<OrganisationId> keeper(ProblemReport.Subject subject, String token) {
-        return brand(subject)
+        return item(subject).map(IssuedItem::brand)
                 .filter(brand ->
-                        databases.of(brand, session -> found(session, token).isPresent()))
+                        unitOfWork.inDatabaseOf(brand, session -> found(session, token).isPresent()))
                 .or(this::operators);
     }
 
-    private Optional<OrganisationId> brand(ProblemReport.Subject subject) {
-        return Code.read(subject.serial()).flatMap(codeLookup::locate).map(IssuedItem::brand);
+    private Optional<IssuedItem> item(ProblemReport.Subject subject) {
+        return Code.read(subject.serial()).flatMap(codeLookup::locate);
     }
 
     private Optional<OrganisationId> operators() {

@@ -170,15 +170,4 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
                         .toList());
         return new ImportFile(table.withRows(changed), columns, zone);
     }
-
-    /** One line of CSV. A spreadsheet cannot take any cell for a formula. */
-    static String line(List<String> cells) {
-        List<String> quoted = cells.stream()
-                .map(cell -> cell.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + cell : cell)
-                .map(cell -> cell.matches("(?s).*[\",\\r\\n].*") || cell.isEmpty()
-                        ? '"' + cell.replace("\"", "\"\"") + '"'
-                        : cell)
-                .toList();
-        return String.join(",", quoted) + "\r\n";
-    }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.table.CsvLine;
+
 import com.jitrace.app.goods.movement.MovementList;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -178,7 +180,7 @@ public class ImportingMovements {
             ImportFile file = row.file();
             CheckingImport.Result result = checking.check(row);
             log.record(unitOfWork.user(), SecurityEvent.Kind.EXPORT, "bad-rows.csv " + row.fileHash());
-            StringBuilder out = new StringBuilder(ImportFile.line(java.util.stream.Stream.concat(
+            StringBuilder out = new StringBuilder(CsvLine.of(java.util.stream.Stream.concat(
                             file.header().stream(), java.util.stream.Stream.of("row", "problem", "suggestion"))
                     .toList()));
             Map<Integer, List<RowFault>> byRow = result.faults().stream()
@@ -232,7 +234,7 @@ public class ImportingMovements {
             cells.add("");
         }
         cells.addAll(List.of(String.valueOf(number), problem, suggestion));
-        return ImportFile.line(cells);
+        return CsvLine.of(cells);
     }
 
     private Outcome change(String id, java.util.function.UnaryOperator<ImportFile> change) {

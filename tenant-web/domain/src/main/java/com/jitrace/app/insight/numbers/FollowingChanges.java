@@ -30,6 +30,8 @@ public class FollowingChanges {
               (SELECT CONCAT_WS('.', COUNT(*), SUM(done + starts)) FROM job WHERE state IN ('WAITING', 'RUNNING')),
               (SELECT CONCAT_WS('.', COUNT(*), MAX(asked_at)) FROM approval_request WHERE state = 'WAITING'),
               (SELECT MAX(id) FROM notice),
+              (SELECT MAX(id) FROM case_entry),
+              (SELECT CONCAT_WS('.', COUNT(*), MAX(answered_at)) FROM case_question),
               (SELECT COUNT(*) FROM problem_report WHERE status = 'NEW'),
               (SELECT MAX(changed_at) FROM delivery_report),
               (SELECT MAX(changed_at) FROM alert),

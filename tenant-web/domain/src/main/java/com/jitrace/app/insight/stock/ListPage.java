@@ -18,7 +18,7 @@ public record ListPage<T>(List<T> rows, int number, long total) {
     public static final int COUNTED_ROWS_MAX = 10_000;
 
     /** A page of the rows in {@code source}, which is everything between FROM and ORDER BY; the nearest one if the wanted page does not exist. */
-    static <T> ListPage<T> read(Session session, Sql source, int wanted, Function<Sql, List<T>> limited) {
+    public static <T> ListPage<T> read(Session session, Sql source, int wanted, Function<Sql, List<T>> limited) {
         long total = Sql.of("SELECT COUNT(*) FROM (SELECT 1 FROM ? LIMIT ?) counted", source, COUNTED_ROWS_MAX + 1)
                 .number(session);
         int number = Math.clamp(wanted, 1, pages(total));

@@ -45,6 +45,8 @@ public class SecurityEvent {
         END_ANNOUNCED,
         END_WITHDRAWN,
         ENDED,
+        CASE_DECIDED,
+        CODE_MARKED,
         GATE_OPENED,
         GATE_CLOSED
     }

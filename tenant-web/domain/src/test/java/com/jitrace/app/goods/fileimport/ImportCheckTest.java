@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.table.CsvLine;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -135,7 +137,7 @@ class ImportCheckTest {
 
     @Test
     void noDownloadedCellIsAFormula() {
-        assertThat(ImportFile.line(List.of("=1+1", "+a", "-b", "@c", "d,\"e\"")))
+        assertThat(CsvLine.of(List.of("=1+1", "+a", "-b", "@c", "d,\"e\"")))
                 .isEqualTo("'=1+1,'+a,'-b,'@c,\"d,\"\"e\"\"\"\r\n");
     }
 

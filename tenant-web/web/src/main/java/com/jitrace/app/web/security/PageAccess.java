@@ -53,6 +53,7 @@ public final class PageAccess {
             Map.entry("/console/preview", BRAND),
             Map.entry("/console/reports.xhtml", REPORTS),
             Map.entry("/console/recoveries.xhtml", Set.of(Role.BRAND_ADMIN, Role.OPERATOR)),
+            Map.entry("/console/case.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR)),
             Map.entry("/console/report-photo", REPORTS),
             Map.entry("/console/codes.xhtml", BRAND),
             Map.entry("/console/parts.xhtml", BRAND),

@@ -1,5 +1,13 @@
 package com.jitrace.app.web.console.consumer;
 
+import java.time.Clock;
+import com.jitrace.app.web.console.insight.FilterOption;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.insight.stock.ListPage;
+import java.util.OptionalInt;
+import com.jitrace.app.consumer.report.ReportFilter;
+import com.jitrace.app.consumer.report.ReportKind;
+
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportStatus;
@@ -22,22 +30,68 @@ import org.jspecify.annotations.Nullable;
 public class ReportsPage {
     private final HandlingReports handling;
     private final CurrentUser user;
+    private final Here here;
     private final Shell shell;
+    private final Clock clock;
+    private @Nullable ListPage<Row> page;
+    private String commonAnswer = "";
     private @Nullable Optional<ProblemReport> chosen;
     private @Nullable String answer;
 
     @Inject
-    ReportsPage(HandlingReports handling, CurrentUser user, Shell shell) {
+    ReportsPage(HandlingReports handling, CurrentUser user, Here here, Shell shell, Clock clock) {
+        this.here = here;
+        this.clock = clock;
         this.handling = handling;
         this.user = user;
         this.shell = shell;
     }
 
     public record Row(
-            String id, String reference, String kind, String code, String when, String status, String colour) {}
+            String id, String reference, String kind, String code, String when, String status, String colour, boolean closed) {}
 
-    public List<Row> all() {
-        return handling.all().stream().map(this::row).toList();
+    public ListPage<Row> page() {
+        if (page == null) {
+            page = handling.page(filter(), here.pageNumber()).map(this::row);
+        }
+        return page;
+    }
+
+    private ReportFilter filter() {
+        return new ReportFilter(here.text("state"), here.text("kind"), here.text("product"), here.text("q"));
+    }
+
+    public List<FilterOption> statuses() {
+        return Stream.of(ReportStatus.values()).map(one -> new FilterOption(one.name(), shell.say("report.status." + one))).toList();
+    }
+
+    public List<FilterOption> kinds() {
+        return Stream.of(ReportKind.values()).map(one -> new FilterOption(one.name(), shell.say("reports.kind." + one))).toList();
+    }
+
+    /** When the user saw the list. "All" does not close reports that came later. */
+    public long shownAt() {
+        return here.number("until", clock.millis());
+    }
+
+    /** Closes the ticked reports, or all that fit the filter. */
+    public @Nullable String closeChosen() {
+        List<String> ids = here.text("all").isEmpty() ? here.texts("report") : handling.unclosed(filter(), shownAt());
+        if (ids.isEmpty()) {
+            return shell.refuse(shell.say("reports.none-chosen"));
+        }
+        OptionalInt closed = handling.close(ids, commonAnswer);
+        return closed.isPresent()
+                ? shell.go("reports", "reports.closed-many", closed.getAsInt())
+                : shell.refuse(shell.say("reports.answer-needed", HandlingReports.ANSWER_CHARACTERS_MAX));
+    }
+
+    public String getCommonAnswer() {
+        return commonAnswer;
+    }
+
+    public void setCommonAnswer(@Nullable String commonAnswer) {
+        this.commonAnswer = commonAnswer == null ? "" : commonAnswer;
     }
 
     private Row row(ProblemReport report) {
@@ -53,7 +107,7 @@ public class ReportsPage {
                 report.subject().serial(),
                 shell.minute(report.reportedAt()),
                 shell.say("report.status." + report.status()),
-                colour);
+                colour, report.status() == ReportStatus.CLOSED);
     }
 
     private Optional<ProblemReport> chosen() {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 @RequestScoped
 public class Here {
     private static final List<String> KEPT = List.of(
-            "id", "draft", "tab", "batch", "code", "of", "way", "gate", "part", "q", "product", "with", "place",
+            "id", "draft", "tab", "batch", "code", "of", "way", "gate", "part", "q", "product", "kind", "with", "place",
             "state", "days", "sort", "page");
 
     /** A parameter of the address. */
@@ -61,7 +61,7 @@ public class Here {
     }
 
     public boolean isFiltered() {
-        return Stream.of("q", "product", "with", "place", "state")
+        return Stream.of("q", "product", "kind", "with", "place", "state")
                 .anyMatch(name -> !text(name).isEmpty());
     }
 

@@ -24,6 +24,8 @@ public class Navigation {
             "products",
             "catalogue",
             "products",
+            "case",
+            "reports",
             "item",
             "goods",
             "import",

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.consumer.report.ReportFilter;
+
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.verification.Verifying;
@@ -77,7 +79,7 @@ public class ItemNotices {
         boolean reads = user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER);
         return !reads
                 ? List.of()
-                : reports.all().stream()
+                : reports.all(new ReportFilter("", "", "", code.value()), 0).stream()
                         .filter(report -> report.status() != ReportStatus.CLOSED
                                 && report.subject().serial().equals(code.value()))
                         .map(report -> new Said(
@@ -86,7 +88,7 @@ public class ItemNotices {
                                         shell.say(
                                                 "report.kind." + report.words().kind()),
                                         report.words().details()),
-                                "/console/reports.xhtml"))
+                                "/console/reports.xhtml?id=" + report.id()))
                         .toList();
     }
 }

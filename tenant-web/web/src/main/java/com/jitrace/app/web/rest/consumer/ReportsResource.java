@@ -1,5 +1,11 @@
 package com.jitrace.app.web.rest.consumer;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import jakarta.ws.rs.QueryParam;
+import com.jitrace.app.consumer.report.ReportFilter;
+
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
@@ -64,7 +70,7 @@ public class ReportsResource {
             @Schema(description = "Not in lists: the SHA-256 of each photo")
             Optional<List<String>> photos) {
 
-        static ConsumerReport of(ProblemReport report, Optional<List<String>> photos) {
+        public static ConsumerReport of(ProblemReport report, Optional<List<String>> photos) {
             ProblemReport.Subject subject = report.subject();
             ReportWords words = report.words();
             return new ConsumerReport(
@@ -92,6 +98,12 @@ public class ReportsResource {
             @Schema(description = "For the consumer; up to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters")
             Optional<String> answer) {}
 
+    public record ReportClosingRequest(
+            @Schema(description = "Ids of up to " + HandlingReports.CLOSED_REPORTS_MAX + " reports") List<String> reports,
+            @Schema(description = "For the consumers; 1 to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters") String answer) {}
+
+    public record ReportClosing(@Schema(description = "Unknown and closed reports are not counted") int closed) {}
+
     @Inject
     private HandlingReports handling;
 
@@ -101,9 +113,19 @@ public class ReportsResource {
             summary = "List consumers' reports",
             description = "Newest first, 200 in an answer.")
     @APIResponseSchema(value = ConsumerReport[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam Slice slice,
+            @QueryParam("status") @Parameter(description = "NEW, OPEN or CLOSED") @Nullable String status,
+            @QueryParam("kind") @Parameter(description = "The kind of report, like COPIED") @Nullable String kind,
+            @QueryParam("product") @Parameter(description = "A product's id") @Nullable String product,
+            @QueryParam("q") @Parameter(description = "A reference, or a part of the code, the words, the shop, the city or the product's name") @Nullable String text) {
+        if (status != null && Arrays.stream(ReportStatus.values()).noneMatch(one -> one.name().equals(status))) {
+            throw Requests.refuse("STATUS", "The status is NEW, OPEN or CLOSED.");
+        } else if (kind != null && ReportKind.named(kind).isEmpty()) {
+            throw Requests.refuse("KIND", "The kind is one of " + Arrays.toString(ReportKind.values()) + ".");
+        }
+        ReportFilter filter = new ReportFilter(Objects.toString(status, ""), Objects.toString(kind, ""), Objects.toString(product, ""), Objects.toString(text, ""));
         return slice.list(
-                HandlingReports.ROWS_MAX, handling::all, report -> ConsumerReport.of(report, Optional.empty()));
+                HandlingReports.ROWS_MAX, offset -> handling.all(filter, offset), report -> ConsumerReport.of(report, Optional.empty()));
     }
 
     @GET
@@ -111,6 +133,16 @@ public class ReportsResource {
     @Operation(operationId = "getConsumerReport", summary = "Get a consumer's report with its photos")
     public ConsumerReport one(@PathParam("id") String id) {
         return ConsumerReport.of(handling.find(id).orElseThrow(Requests::notFound), Optional.of(handling.list(id)));
+    }
+
+    @POST
+    @Path("closings")
+    @Consumes("application/json")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
+    @Operation(operationId = "closeConsumerReports", summary = "Close many reports with one answer", description = "Closing deletes the consumers' contact data. A report that is closed already keeps its answer.")
+    public ReportClosing close(ReportClosingRequest request) {
+        return new ReportClosing(handling.close(request.reports(), request.answer()).orElseThrow(() -> Requests.refuse("ANSWER",
+                "Send at most " + HandlingReports.CLOSED_REPORTS_MAX + " reports, and an answer of 1 to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters.")));
     }
 
     @POST

@@ -1,0 +1,52 @@
+package com.jitrace.app.channel.casefacts;
+
+import java.util.stream.Collectors;
+import com.jitrace.app.table.CsvLine;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+import com.jitrace.app.text.Texts;
+
+/**
+ * The items of a case, by shipment, pallet and case.
+ *
+ * @param cut whether the alert has more than {@link CaseFacts#STRETCHES_MAX} stretches, of which only the first are here
+ */
+public record CaseItems(List<ItemLine> lines, boolean cut) {
+    /** What one shipment brought of these items. */
+    public record Shipped(ItemLine.Shipment shipment, int items, long cases) {}
+
+    public CaseItems {
+        lines = List.copyOf(lines);
+    }
+
+    public int count() {
+        return lines.stream().mapToInt(ItemLine::count).sum();
+    }
+
+    /** Oldest first. */
+    public List<Shipped> shipments() {
+        return lines.stream()
+                .filter(line -> !line.shipment().equals(ItemLine.Shipment.NONE))
+                .collect(Collectors.groupingBy(ItemLine::shipment, LinkedHashMap::new, Collectors.toList()))
+                .entrySet().stream()
+                .map(group -> new Shipped(group.getKey(), group.getValue().stream().mapToInt(ItemLine::count).sum(),
+                        group.getValue().stream().map(ItemLine::caseNumber).filter(number -> !number.isEmpty()).distinct().count()))
+                .toList();
+    }
+
+    /** For people: items are counted from 1, and a byte order mark tells spreadsheets the encoding. */
+    public String csv(Texts text) {
+        StringBuilder csv = new StringBuilder("\uFEFF");
+        csv.append(CsvLine.of(Stream.of("batch", "first", "last", "case", "pallet", "shipped", "sender", "places", "holder")
+                .map(column -> text.say("case.column." + column)).toList()));
+        lines.forEach(line -> csv.append(CsvLine.of(List.of(line.items().ref(), String.valueOf(line.items().first() + 1), String.valueOf(line.items().last() + 1),
+                labelled(line.caseNumber()), labelled(line.palletNumber()), line.shipment().day(), line.shipment().sender(), line.placesIn(text), line.holder()))));
+        return cut ? csv + CsvLine.of(List.of(text.say("case.items-cut", count()))) : csv.toString();
+    }
+
+    /** As on the label; a spreadsheet would round the bare 18 digits. */
+    private static String labelled(String number) {
+        return number.matches("\\d{18}") ? "(00)" + number : number;
+    }
+}

@@ -1,0 +1,50 @@
+package com.jitrace.app.channel.casefacts;
+
+import java.util.stream.Collectors;
+import java.time.Instant;
+import com.jitrace.app.text.ItemNumbers;
+import java.util.List;
+import java.time.LocalDate;
+import com.jitrace.app.text.Texts;
+import java.time.ZoneOffset;
+
+/**
+ * Neighbouring items of a case about which the same is known.
+ *
+ * @param caseNumber SSCC or id of the unit that contained them when they were shipped, or that contains them now; or ""
+ * @param palletNumber the same for the unit around it
+ * @param shipment by which they came to their holder
+ * @param places where they were checked, or where a partner scanned them
+ * @param holder the name of who has them by the record, if that is not the alert's partner; or ""
+ */
+public record ItemLine(ItemNumbers items, String caseNumber, String palletNumber, Shipment shipment, List<CheckPlace> places, String holder) {
+    /** @param at milliseconds since 1970 */
+    public record Shipment(long at, String sender) {
+        public static final Shipment NONE = new Shipment(0, "");
+
+        /** The day in UTC, or "". */
+        public String day() {
+            return at == 0 ? "" : LocalDate.ofInstant(Instant.ofEpochMilli(at), ZoneOffset.UTC).toString();
+        }
+
+        public String in(Texts text) {
+            return sender.isEmpty() ? day() : text.say("case.shipped", day(), sender);
+        }
+    }
+
+    public ItemLine {
+        places = List.copyOf(places);
+    }
+
+    public int count() {
+        return items.last() - items.first() + 1;
+    }
+
+    public String placesIn(Texts text) {
+        return places.stream().map(place -> place.in(text)).collect(Collectors.joining(text.say("alert.place-separator")));
+    }
+
+    ItemLine withItems(ItemNumbers others) {
+        return new ItemLine(others, caseNumber, palletNumber, shipment, places, holder);
+    }
+}

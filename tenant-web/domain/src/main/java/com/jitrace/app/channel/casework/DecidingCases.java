@@ -1,0 +1,99 @@
+package com.jitrace.app.channel.casework;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.organisation.account.Allowed;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.channel.alert.Finding;
+import com.jitrace.app.consumer.scananalysis.Histories;
+import jakarta.inject.Inject;
+import com.jitrace.app.text.ItemNumbers;
+import java.util.List;
+import com.jitrace.app.consumer.scananalysis.Mark;
+import java.util.Optional;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import org.hibernate.Session;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+/** Closes alerts with a decision, and marks codes. Both are entered in the security log. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class DecidingCases {
+    private final UnitOfWork unitOfWork;
+    private final SecurityLog log;
+    private final Events events;
+    private final ReadingCodeChecks codes;
+
+    @Inject
+    DecidingCases(UnitOfWork unitOfWork, SecurityLog log, Events events, ReadingCodeChecks codes) {
+        this.unitOfWork = unitOfWork;
+        this.log = log;
+        this.events = events;
+        this.codes = codes;
+    }
+
+    /** Of two people who decide at once, the second gets {@link CaseOutcome#ALREADY_DECIDED}. */
+    public CaseOutcome decide(long id, CaseDecision decision, String words) {
+        return unitOfWork.inOwnDatabase(session -> {
+            Optional<Alert> alert = new Alerts(session).lock(id);
+            if (alert.isEmpty()) {
+                return CaseOutcome.NOT_FOUND;
+            } else if (!alert.get().isOpen()) {
+                return CaseOutcome.ALREADY_DECIDED;
+            } else if (!CaseDecision.of(alert.get()).contains(decision)) {
+                return CaseOutcome.WRONG_DECISION;
+            } else if (!CaseEntry.areWords(words)) {
+                return CaseOutcome.WORDS;
+            }
+            close(session, id, decision, words);
+            Finding.Goods goods = alert.get().finding().goods();
+            decision.mark(alert.get()).ifPresent(mark -> mark(session, new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
+            return CaseOutcome.DONE;
+        });
+    }
+
+    /**
+     * Sets, changes or lifts the mark of one of the brand's codes. A mark decides the code's open alerts about its checks.
+     *
+     * @param named as for {@link ReadingCodeChecks#find}
+     */
+    public CaseOutcome mark(String named, Mark mark, String words) {
+        Optional<ReadingCodeChecks.CodeChecks> code = codes.find(named);
+        if (code.isEmpty()) {
+            return CaseOutcome.NOT_FOUND;
+        } else if (!CaseEntry.areWords(words)) {
+            return CaseOutcome.WORDS;
+        } else if (mark == Mark.NONE && code.get().history().mark() == Mark.NONE) {
+            // lifting a mark also resets the score, which must not happen unasked
+            return CaseOutcome.DONE;
+        }
+        return unitOfWork.inOwnDatabase(session -> {
+            mark(session, code.get().item(), mark, words);
+            return CaseOutcome.DONE;
+        });
+    }
+
+    private void mark(Session session, ItemNumbers item, Mark mark, String words) {
+        if (mark != Mark.NONE) {
+            Sql.of("SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
+                    item.ref(), item.first(), List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()))
+                    .list(session, row -> row.getLong(1))
+                    .forEach(id -> close(session, id, CaseDecision.valueOf(mark.name()), words));
+        }
+        new Histories(session).mark(item.ref(), item.first(), mark, unitOfWork.now());
+        log.record(session, unitOfWork.user(), SecurityEvent.Kind.CODE_MARKED, item.ref() + "/" + item.first() + " " + mark + ": " + words.strip());
+    }
+
+    private void close(Session session, long id, CaseDecision decision, String words) {
+        long now = unitOfWork.now();
+        new Alerts(session).decide(id, decision.name(), now);
+        new CaseLog(session, id).add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
+        events.publish(session, new CaseDecided(id, decision.name()));
+        log.record(session, unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
+    }
+}

@@ -1,0 +1,31 @@
+package com.jitrace.app.channel.casework;
+
+import com.jitrace.app.channel.alert.Finding;
+import java.util.List;
+import java.util.Locale;
+import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.channel.alert.Strength;
+
+/**
+ * The reports of one kind about one partner's items of a product.
+ *
+ * @param items different items
+ * @param days different days (UTC) on which they came
+ */
+record ReportTally(ReportKind kind, int reports, int items, int days) {
+    private static final int STRONG_ITEMS = 5;
+    private static final int STRONG_DAYS = 3;
+
+    /** Anybody can send reports, and strong alerts are mailed. So their number alone makes none: it takes several real codes and several days. */
+    Strength strength() {
+        if (items >= STRONG_ITEMS && days >= STRONG_DAYS) {
+            return Strength.STRONG;
+        }
+        return reports > 1 || kind == ReportKind.COPIED || kind == ReportKind.UNAUTHORISED_SELLER ? Strength.MEDIUM : Strength.WEAK;
+    }
+
+    List<Finding.Reason> reasons() {
+        Finding.Reason what = new Finding.Reason("report-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), "");
+        return days > 1 ? List.of(what, new Finding.Reason("report-days", days)) : List.of(what);
+    }
+}

@@ -1,0 +1,14 @@
+package com.jitrace.app.channel.evidence;
+
+import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.text.ItemNumbers;
+import java.util.List;
+import com.jitrace.app.consumer.report.ReportFile;
+
+/**
+ * The facts of a case that its PDF prints, read in one transaction.
+ *
+ * @param seen the items whose proofs are attached
+ */
+record EvidenceFacts(CaseItems items, List<DayChecks> checks, List<ItemNumbers> seen, List<ReportFile> reports) {}

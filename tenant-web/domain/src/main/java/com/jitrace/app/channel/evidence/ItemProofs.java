@@ -1,0 +1,53 @@
+package com.jitrace.app.channel.evidence;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.pdf.Attachment;
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
+import com.jitrace.app.goods.code.CodeLookup;
+import jakarta.inject.Inject;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.text.ItemNumbers;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.text.Texts;
+
+/** Makes the files with which the verifier checks the present record of some items. */
+@ApplicationScoped
+class ItemProofs {
+    /** @param state the verdict that the verifier must name */
+    record ItemProof(ItemNumbers item, String code, String state, Attachment file) {}
+
+    /** @param verifier address of the program */
+    record Proofs(List<ItemProof> all, String chainId, String verifier) {}
+
+    private final CodeLookup codeLookup;
+    private final CapturingVerdicts verdicts;
+    private final Proving proving;
+    private final BaseUrl baseUrl;
+
+    @Inject
+    ItemProofs(CodeLookup codeLookup, CapturingVerdicts verdicts, Proving proving, BaseUrl baseUrl) {
+        this.codeLookup = codeLookup;
+        this.verdicts = verdicts;
+        this.proving = proving;
+        this.baseUrl = baseUrl;
+    }
+
+    /** Leaves out an item whose proof is larger than a report's may be. */
+    Proofs of(List<ItemNumbers> items, Texts text) {
+        List<ItemProof> all = items.stream()
+                .flatMap(item -> codeLookup.locate(item.ref(), item.first()).map(issued -> proof(item, issued, text)).stream())
+                .filter(proof -> proof.file().content().length > 0)
+                .toList();
+        return new Proofs(all, proving.chainId(), baseUrl.value() + "/static/verifier.js");
+    }
+
+    private ItemProof proof(ItemNumbers item, IssuedItem issued, Texts text) {
+        CapturingVerdicts.Fixed fixed = verdicts.fix(Optional.of(issued.gtin().value()), issued.code().value(), Optional.empty(), text.language());
+        String name = "proof-" + item.ref().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";
+        return new ItemProof(item, issued.code().value(), fixed.seen(), new Attachment(name, "application/json", fixed.answered().bundle(), item.in(text)));
+    }
+}

@@ -1,0 +1,90 @@
+package com.jitrace.app.channel.question;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.organisation.account.Allowed;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casework.CaseLog;
+import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.organisation.event.Events;
+import jakarta.inject.Inject;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import java.util.List;
+import java.util.Optional;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.account.Role;
+import org.hibernate.Session;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+
+/** Lets a brand ask the partner that an alert names, one question at a time. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class AskingPartners {
+    /** Most lines of items that go with a question. */
+    public static final int LINES_MAX = 200;
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Accounts accounts;
+    private final Events events;
+
+    @Inject
+    AskingPartners(UnitOfWork unitOfWork, Organisations organisations, Accounts accounts, Events events) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.accounts = accounts;
+        this.events = events;
+    }
+
+    /** @param withItems whether the partner also gets the product, the lot, and the items with their units, days of shipment and places */
+    public CaseOutcome ask(long id, String words, boolean withItems) {
+        Optional<Alert> known = unitOfWork.inOwnDatabase(session -> new Alerts(session).find(id));
+        if (known.isEmpty()) {
+            return CaseOutcome.NOT_FOUND;
+        } else if (!canAnswer(known.get())) {
+            return CaseOutcome.NOBODY_TO_ASK;
+        } else if (!CaseEntry.areWords(words)) {
+            return CaseOutcome.WORDS;
+        }
+        SignedIn who = unitOfWork.user();
+        String party = known.get().finding().partner();
+        return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
+            if (!alert.finding().partner().equals(party)) {
+                return CaseOutcome.NOBODY_TO_ASK;
+            } else if (Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id).number(session) > 0) {
+                return CaseOutcome.QUESTION_PENDING;
+            }
+            BrandQuestion question = new BrandQuestion(unitOfWork.newId(), party, who.organisationName(),
+                    withItems ? goods(session, alert) : BrandQuestion.AskedGoods.NONE, words.strip(), unitOfWork.now(), "", 0);
+            new StoredQuestions(session).add(question, id, who.accountId());
+            new CaseLog(session, id).add(new CaseEntry(CaseStep.ASKED, who.displayName(), alert.partnerName(), words, question.askedAt()));
+            events.publish(session, new PartnerAsked(question.id(), id));
+            return CaseOutcome.DONE;
+        }));
+    }
+
+    private boolean canAnswer(Alert alert) {
+        return !alert.partnerName().isEmpty() && organisations.partyById(alert.finding().partner()).map(Party::organisation)
+                .filter(partner -> !organisations.hasEnded(partner) && !accounts.having(partner, CopyingQuestions.ANSWERING).isEmpty()).isPresent();
+    }
+
+    /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
+    private BrandQuestion.AskedGoods goods(Session session, Alert alert) {
+        CaseItems items = new CaseFacts(session, alert, unitOfWork.now()).items();
+        boolean scanned = alert.finding().kind() == AlertKind.REFUSED_ATTEMPT;
+        List<ItemLine> lines = items.lines().stream()
+                .filter(line -> scanned || line.holder().isEmpty())
+                .map(line -> scanned ? new ItemLine(line.items(), "", "", ItemLine.Shipment.NONE, line.places(), "") : line)
+                .toList();
+        return new BrandQuestion.AskedGoods(alert.productName(), alert.finding().goods().lot(), lines.stream().mapToInt(ItemLine::count).sum(), lines.stream().limit(LINES_MAX).toList());
+    }
+}

@@ -1,0 +1,35 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.channel.question.AnsweringBrands;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Todo;
+import java.util.TreeMap;
+import com.jitrace.app.web.console.layout.WorkWaiting;
+
+/** Lists the brands' open questions on a partner's home page. */
+@Dependent
+class BrandQuestionsWaiting implements WorkWaiting {
+    private final AnsweringBrands answering;
+    private final Shell shell;
+
+    @Inject
+    BrandQuestionsWaiting(AnsweringBrands answering, Shell shell) {
+        this.answering = answering;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (!who.has(Role.DISTRIBUTOR) && !who.has(Role.SUPPLIER)) {
+            return List.of();
+        }
+        return new TreeMap<>(answering.waiting()).entrySet().stream()
+                .map(brand -> new Todo(shell.say("brand-question.todo", brand.getKey(), brand.getValue()), "/console/questions.xhtml"))
+                .toList();
+    }
+}

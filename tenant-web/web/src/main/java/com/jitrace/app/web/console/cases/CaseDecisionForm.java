@@ -1,0 +1,73 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.channel.question.AskingPartners;
+import com.jitrace.app.channel.casework.CaseDecision;
+import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.channel.casework.DecidingCases;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import java.util.List;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.console.layout.Shell;
+import java.util.stream.Stream;
+
+/** Asks the partner of a case, and decides it. */
+@Named
+@RequestScoped
+public class CaseDecisionForm {
+    private final DecidingCases deciding;
+    private final AskingPartners asking;
+    private final CasePage page;
+    private final Here here;
+    private final Shell shell;
+    private String reason = "";
+    private String question = "";
+
+    @Inject
+    CaseDecisionForm(DecidingCases deciding, AskingPartners asking, CasePage page, Here here, Shell shell) {
+        this.deciding = deciding;
+        this.asking = asking;
+        this.page = page;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    /** A decision with what follows from it. */
+    public record DecisionChoice(String name, String label, String effect) {}
+
+    public List<DecisionChoice> choices() {
+        return CaseDecision.of(page.alert()).stream()
+                .map(one -> new DecisionChoice(one.name(), shell.say("alert.decision." + one),
+                        shell.say(one.mark(page.alert()).map(mark -> "code-mark." + mark + ".effect").orElse("case.effect." + one))))
+                .toList();
+    }
+
+    public @Nullable String decide() {
+        Optional<CaseDecision> chosen = Stream.of(CaseDecision.values()).filter(one -> one.name().equals(here.text("decision"))).findFirst();
+        return page.after(chosen.map(decision -> deciding.decide(page.id(), decision, reason)).orElse(CaseOutcome.WRONG_DECISION), "case.decided");
+    }
+
+    public @Nullable String ask() {
+        return page.after(asking.ask(page.id(), question, !here.text("with-items").isEmpty()), "case.asked", page.alert().partnerName());
+    }
+
+    public String getReason() {
+        return reason;
+    }
+
+    public void setReason(@Nullable String reason) {
+        this.reason = Objects.requireNonNullElse(reason, "");
+    }
+
+    public String getQuestion() {
+        return question;
+    }
+
+    public void setQuestion(@Nullable String question) {
+        this.question = Objects.requireNonNullElse(question, "");
+    }
+}

@@ -1,0 +1,176 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casework.CaseFile;
+import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.consumer.scananalysis.Cause;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.evidence.EvidenceChoice;
+import com.jitrace.app.channel.alert.Finding;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import java.util.List;
+import com.jitrace.app.insight.stock.ListPage;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.channel.casework.ReadingCases;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.consumer.report.ReportStatus;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.organisation.account.Role;
+import java.util.Set;
+import com.jitrace.app.web.console.layout.Shell;
+import java.util.stream.Stream;
+
+/** Shows the case that the address names. */
+@Named
+@RequestScoped
+public class CasePage {
+    private final ReadingCases cases;
+    private final CurrentUser user;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable Optional<CaseFile> file;
+    private @Nullable CaseItems items;
+    private @Nullable List<DayChecks> checks;
+    private @Nullable ListPage<ProblemReport> reports;
+
+    @Inject
+    CasePage(ReadingCases cases, CurrentUser user, Here here, Shell shell) {
+        this.cases = cases;
+        this.user = user;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    /** The points of one cause. */
+    public record CausePoints(String cause, long points) {}
+
+    public long id() {
+        return here.number("id", 0);
+    }
+
+    public boolean isFound() {
+        return found().isPresent();
+    }
+
+    private Optional<CaseFile> found() {
+        if (file == null) {
+            file = cases.find(id());
+        }
+        return file;
+    }
+
+    public CaseFile file() {
+        return found().orElseThrow();
+    }
+
+    public Alert alert() {
+        return file().alert();
+    }
+
+    public AlertWording wording() {
+        return new AlertWording(alert(), shell.text());
+    }
+
+    /** Whether the user can work on cases; auditors only read them. */
+    public boolean isWorking() {
+        return !user.required().has(Role.AUDITOR);
+    }
+
+    public String colour() {
+        return switch (alert().finding().strength()) {
+            case STRONG -> "bad";
+            case MEDIUM -> "wait";
+            case WEAK -> "";
+        };
+    }
+
+    /** The one item as programs name it, or "". */
+    public String item() {
+        Finding.Goods goods = alert().finding().goods();
+        return goods.isOneItem() ? goods.ref() + "/" + goods.index() : "";
+    }
+
+    public boolean isAboutDelivery() {
+        return Set.of(AlertKind.NOT_ARRIVED, AlertKind.MISSING_GOODS_CHECKED).contains(alert().finding().kind());
+    }
+
+    /** The facts that matter most come first. */
+    public List<String> tabs() {
+        if (alert().finding().kind() == AlertKind.CONSUMER_REPORT) {
+            return List.of("reports", "items", "checks");
+        }
+        return item().isEmpty() ? List.of("items", "checks", "reports") : List.of("checks", "way", "items", "reports");
+    }
+
+    public String tab() {
+        return tabs().contains(here.text("tab")) ? here.text("tab") : tabs().getFirst();
+    }
+
+    public CaseItems items() {
+        if (items == null) {
+            items = cases.of(id(), CaseFacts::items).orElseThrow();
+        }
+        return items;
+    }
+
+    public ListPage<ItemLine> lines() {
+        return ListPage.of(items().lines(), here.pageNumber());
+    }
+
+    public ListPage<DayChecks> checks() {
+        if (checks == null) {
+            checks = cases.of(id(), CaseFacts::checks).orElseThrow();
+        }
+        return ListPage.of(checks, here.pageNumber());
+    }
+
+    public List<CausePoints> points() {
+        return Stream.of(Cause.values())
+                .map(cause -> new CausePoints(shell.say("case.cause." + cause.id()), Math.round(file().history().score().points(cause))))
+                .filter(cause -> cause.points() > 0)
+                .toList();
+    }
+
+    public ListPage<ProblemReport> reports() {
+        if (reports == null) {
+            reports = cases.page(id(), tab().equals("reports") ? here.pageNumber() : 1).orElseThrow();
+        }
+        return reports;
+    }
+
+    /** Those of the shown page, of which the user chooses some for the PDF. */
+    public List<ProblemReport> printableReports() {
+        return reports().rows().stream().limit(EvidenceChoice.REPORTS_MAX).toList();
+    }
+
+    public boolean hasOpenReports() {
+        return reports().pages() > 1 || reports().rows().stream().anyMatch(report -> report.status() != ReportStatus.CLOSED);
+    }
+
+    public String place(ProblemReport report) {
+        return Regions.withCity(report.words().city(), report.words().region(), shell.text().language());
+    }
+
+    /** Newest first. */
+    public List<CaseEntry> timeline() {
+        return List.copyOf(file().entries().reversed());
+    }
+
+    /** Goes to the case again with a message, or stays and says what to correct. */
+    @Nullable String after(CaseOutcome outcome, String message, Object... values) {
+        return outcome == CaseOutcome.DONE
+                ? shell.go("case?id=" + id() + "&tab=" + tab(), message, values)
+                : shell.refuse(outcome.in(shell.text()));
+    }
+}

@@ -1,0 +1,106 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import java.io.IOException;
+import jakarta.inject.Inject;
+import java.io.InputStream;
+import java.util.List;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import jakarta.servlet.http.Part;
+import com.jitrace.app.goods.media.Pictures;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.channel.casework.WorkingOnCases;
+
+/** Assigns a case, and adds notes, photos and reports to it. */
+@Named
+@RequestScoped
+public class CaseWorkForm {
+    private final WorkingOnCases working;
+    private final CasePage page;
+    private final CurrentUser user;
+    private @Nullable Part photo;
+    private String colleague = "";
+    private String note = "";
+    private String caption = "";
+    private String reference = "";
+
+    @Inject
+    CaseWorkForm(WorkingOnCases working, CasePage page, CurrentUser user) {
+        this.working = working;
+        this.page = page;
+        this.user = user;
+    }
+
+    public List<SignedIn> colleagues() {
+        return working.colleagues();
+    }
+
+    public @Nullable String take() {
+        return page.after(working.assign(page.id(), user.required().accountId()), "case.taken");
+    }
+
+    public boolean isMine() {
+        return page.alert().assignee().equals(user.required().accountId());
+    }
+
+    public @Nullable String assign() {
+        return page.after(working.assign(page.id(), colleague), "case.saved");
+    }
+
+    public @Nullable String addNote() {
+        return page.after(working.note(page.id(), note), "case.saved");
+    }
+
+    public @Nullable String attach() {
+        return page.after(working.attach(page.id(), reference), "case.saved");
+    }
+
+    public @Nullable String addPhoto() throws IOException {
+        try (InputStream upload = photo == null ? InputStream.nullInputStream() : photo.getInputStream()) {
+            return page.after(working.addPhoto(page.id(), upload.readNBytes(Pictures.UPLOAD_BYTES_MAX + 1), caption), "case.saved");
+        }
+    }
+
+    public @Nullable Part getPhoto() {
+        return photo;
+    }
+
+    public void setPhoto(@Nullable Part photo) {
+        this.photo = photo;
+    }
+
+    public String getColleague() {
+        return colleague;
+    }
+
+    public void setColleague(@Nullable String colleague) {
+        this.colleague = Objects.requireNonNullElse(colleague, "");
+    }
+
+    public String getNote() {
+        return note;
+    }
+
+    public void setNote(@Nullable String note) {
+        this.note = Objects.requireNonNullElse(note, "");
+    }
+
+    public String getCaption() {
+        return caption;
+    }
+
+    public void setCaption(@Nullable String caption) {
+        this.caption = Objects.requireNonNullElse(caption, "");
+    }
+
+    public String getReference() {
+        return reference;
+    }
+
+    public void setReference(@Nullable String reference) {
+        this.reference = Objects.requireNonNullElse(reference, "");
+    }
+}

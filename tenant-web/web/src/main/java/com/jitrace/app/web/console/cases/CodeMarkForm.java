@@ -1,0 +1,89 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.casework.DecidingCases;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import java.util.List;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.consumer.scananalysis.Mark;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import com.jitrace.app.channel.casework.ReadingCodeChecks;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.organisation.account.SignedIn;
+import java.util.stream.Stream;
+
+/** Shows a brand the checks and alerts of the code on an item's page, and sets its mark. */
+@Named
+@RequestScoped
+public class CodeMarkForm {
+    private final ReadingCodeChecks codes;
+    private final DecidingCases deciding;
+    private final CurrentUser user;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable Optional<ReadingCodeChecks.CodeChecks> code;
+    private String reason = "";
+
+    @Inject
+    CodeMarkForm(ReadingCodeChecks codes, DecidingCases deciding, CurrentUser user, Here here, Shell shell) {
+        this.codes = codes;
+        this.deciding = deciding;
+        this.user = user;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    private Optional<ReadingCodeChecks.CodeChecks> found() {
+        if (code == null) {
+            SignedIn who = user.required();
+            code = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) ? codes.find(here.text("code")) : Optional.empty();
+        }
+        return code;
+    }
+
+    public boolean isOwn() {
+        return found().isPresent();
+    }
+
+    public String mark() {
+        return found().orElseThrow().history().mark().name();
+    }
+
+    public ListPage<DayChecks> checks() {
+        return ListPage.of(found().orElseThrow().days(), here.pageNumber());
+    }
+
+    public List<AlertWording> alerts() {
+        return found().orElseThrow().alerts().stream().map(alert -> new AlertWording(alert, shell.text())).toList();
+    }
+
+    public List<String> choices() {
+        return Stream.of(Mark.COPIED, Mark.SHOWN_IN_PUBLIC, Mark.EXPLAINED, Mark.NONE).map(Mark::name)
+                .filter(choice -> !choice.equals(Mark.NONE.name()) || !choice.equals(mark())).toList();
+    }
+
+    public @Nullable String save() {
+        CaseOutcome outcome = Stream.of(Mark.values()).filter(one -> one.name().equals(here.text("mark"))).findFirst()
+                .map(mark -> deciding.mark(here.text("code"), mark, reason)).orElse(CaseOutcome.WRONG_DECISION);
+        return outcome == CaseOutcome.DONE
+                ? shell.go("item?code=" + here.encoded(here.text("code")), "code-mark.saved")
+                : shell.refuse(outcome.in(shell.text()));
+    }
+
+    public String getReason() {
+        return reason;
+    }
+
+    public void setReason(@Nullable String reason) {
+        this.reason = Objects.requireNonNullElse(reason, "");
+    }
+}

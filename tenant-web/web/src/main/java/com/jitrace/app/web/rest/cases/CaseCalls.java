@@ -1,0 +1,39 @@
+package com.jitrace.app.web.rest.cases;
+
+import com.jitrace.app.web.rest.Answers;
+import java.util.Arrays;
+import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.text.Language;
+import java.util.List;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.ws.rs.core.Response;
+import java.util.stream.Stream;
+import com.jitrace.app.text.Texts;
+
+/** Reads what requests about cases have in common, and turns an outcome into its problem. */
+final class CaseCalls {
+    private CaseCalls() {}
+
+    /** The number of an alert in a path. */
+    static long id(String digits) {
+        if (!digits.matches("[0-9]{1,18}")) {
+            throw Requests.notFound();
+        }
+        return Long.parseLong(digits);
+    }
+
+    static <E extends Enum<E>> E constant(Class<E> type, String field, String name) {
+        return Stream.of(type.getEnumConstants()).filter(one -> one.name().equals(name)).findFirst()
+                .orElseThrow(() -> Requests.wrongForm(field, "one of " + Arrays.toString(type.getEnumConstants())));
+    }
+
+    /** 204, 404, or 422 with the outcome's name as the fault's code. */
+    static Response answer(CaseOutcome outcome) {
+        if (outcome == CaseOutcome.NOT_FOUND) {
+            throw Requests.notFound();
+        }
+        return outcome == CaseOutcome.DONE
+                ? Response.noContent().build()
+                : Answers.refused(outcome.name(), "Nothing was stored", List.of(new Answers.Fault("", outcome.name(), outcome.in(Texts.in(Language.ENGLISH)))));
+    }
+}

@@ -1,0 +1,108 @@
+package com.jitrace.app.web.rest.cases;
+
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.channel.question.AskingPartners;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.channel.casework.CaseDecision;
+import com.jitrace.app.channel.casework.CaseEntry;
+import jakarta.ws.rs.Consumes;
+import com.jitrace.app.channel.casework.DecidingCases;
+import jakarta.inject.Inject;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.organisation.account.Role;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import com.jitrace.app.channel.casework.WorkingOnCases;
+
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** Work on the alerts of the signed-in brand. */
+@Path("alerts")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class CaseworkResource {
+    public record CaseAssignmentRequest(@Schema(description = "A colleague's account, or empty for nobody") String account) {}
+
+    public record CaseNoteRequest(@Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words) {}
+
+    public record CaseReportRequest(@Schema(description = "The id or the reference of a consumer's report") String report) {}
+
+    public record CaseQuestionRequest(@Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words, @Schema(description = "True sends the partner its items, with units and places") boolean withItems) {}
+
+    public record CaseDecisionRequest(@Schema(implementation = CaseDecision.class) String decision, @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words) {}
+
+    @Inject
+    private WorkingOnCases working;
+
+    @Inject
+    private DecidingCases deciding;
+
+    @Inject
+    private AskingPartners asking;
+
+    @POST
+    @Path("{id}/assignments")
+    @Consumes("application/json")
+    @Operation(operationId = "assignCase", summary = "Give a case to a colleague")
+    @APIResponse(responseCode = "204", description = "Stored")
+    public Response assign(@PathParam("id") String id, CaseAssignmentRequest request) {
+        return CaseCalls.answer(working.assign(CaseCalls.id(id), request.account()));
+    }
+
+    @POST
+    @Path("{id}/notes")
+    @Consumes("application/json")
+    @Operation(operationId = "addCaseNote", summary = "Add an internal note to a case")
+    @APIResponse(responseCode = "204", description = "Stored")
+    public Response note(@PathParam("id") String id, CaseNoteRequest request) {
+        return CaseCalls.answer(working.note(CaseCalls.id(id), request.words()));
+    }
+
+    @POST
+    @Path("{id}/photos")
+    @Consumes("*/*")
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "addCasePhoto", summary = "Add a photo to a case", description = "JPEG, PNG or WebP of up to 8 MB. Only its pixels are kept.")
+    @APIResponse(responseCode = "204", description = "Stored")
+    public Response photo(@PathParam("id") String id, @QueryParam("caption") @Parameter(description = "Up to 200 characters") @Nullable String caption, byte[] upload) {
+        return CaseCalls.answer(working.addPhoto(CaseCalls.id(id), upload, Objects.toString(caption, "")));
+    }
+
+    @POST
+    @Path("{id}/reports")
+    @Consumes("application/json")
+    @Operation(operationId = "attachCaseReport", summary = "Attach a consumer's report to a case")
+    @APIResponse(responseCode = "204", description = "Stored")
+    public Response attach(@PathParam("id") String id, CaseReportRequest request) {
+        return CaseCalls.answer(working.attach(CaseCalls.id(id), request.report()));
+    }
+
+    @POST
+    @Path("{id}/questions")
+    @Consumes("application/json")
+    @Operation(operationId = "askCasePartner", summary = "Ask the partner of a case", description = "A further question can follow its answer.")
+    @APIResponse(responseCode = "204", description = "Stored")
+    public Response ask(@PathParam("id") String id, CaseQuestionRequest request) {
+        return CaseCalls.answer(asking.ask(CaseCalls.id(id), request.words(), request.withItems()));
+    }
+
+    @POST
+    @Path("{id}/decisions")
+    @Consumes("application/json")
+    @Operation(operationId = "decideCase", summary = "Decide a case", description = "A decision about one code also marks it. A second decision is refused with ALREADY_DECIDED.")
+    @APIResponse(responseCode = "204", description = "Stored")
+    public Response decide(@PathParam("id") String id, CaseDecisionRequest request) {
+        return CaseCalls.answer(deciding.decide(CaseCalls.id(id), CaseCalls.constant(CaseDecision.class, "decision", request.decision()), request.words()));
+    }
+}
