@@ -49,7 +49,7 @@ final class Doctor {
                                 check(say, "disk", this::disk),
                                 check(say, "port", this::port),
                                 check(say, "places", settings.web().places()::check),
- check(say, "key", this::key),
+                                check(say, "key", this::key),
                                 check(say, "database", this::database),
                                 check(say, "chain", this::chain))
                         .indexOf(false)

@@ -31,7 +31,8 @@ public record PlaceGuessing(Optional<Path> database, String headers) {
     static PlaceGuessing read(UnaryOperator<String> lookUp, Path root, Proxies proxies) {
         String headers = lookUp.apply("JITRACE_REGION_HEADERS").strip();
         if (!headers.isEmpty() && proxies.networks().isEmpty()) {
-            throw new CannotStart("JITRACE_REGION_HEADERS are believed only from a proxy: name yours in JITRACE_PROXIES");
+            throw new CannotStart(
+                    "JITRACE_REGION_HEADERS are believed only from a proxy: name yours in JITRACE_PROXIES");
         }
         String file = lookUp.apply("JITRACE_ADDRESS_DATABASE").strip();
         return new PlaceGuessing(file.isEmpty() ? Optional.empty() : Optional.of(root.resolve(file)), headers);
@@ -43,7 +44,8 @@ public record PlaceGuessing(Optional<Path> database, String headers) {
         if (headers.isEmpty()) {
             return database.map(file -> "guessed from " + file).orElse("only those that consumers name");
         }
-        return "guessed from " + headers + database.map(file -> ", then from " + file).orElse("");
+        return "guessed from " + headers
+                + database.map(file -> ", then from " + file).orElse("");
     }
 
     private static void refuseBroken(Path file) {

@@ -243,7 +243,7 @@ public record Settings(Path home, Web web, DatabaseChoice database, PluginRules 
                 new Monitors(optional(lookUp, "JITRACE_MONITORING"), or(lookUp, "JITRACE_LOG_FORMAT", "text")),
                 MailServer.read(lookUp),
                 new IdentityProviders(lookUp.apply("JITRACE_IDENTITY_PROVIDERS")),
- PlaceGuessing.read(lookUp, root, proxies));
+                PlaceGuessing.read(lookUp, root, proxies));
         PluginRules plugins = new PluginRules(
                 root.resolve(
                         or(lookUp, "JITRACE_PLUGINS", home.resolve("plugins").toString())),

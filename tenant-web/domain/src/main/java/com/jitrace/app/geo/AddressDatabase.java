@@ -1,19 +1,18 @@
 package com.jitrace.app.geo;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.List;
-import java.util.logging.Logger;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.maxmind.db.Reader;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /** Guesses the region of an IP address from a file in the MMDB format. It keeps no address and writes none to the log. */
 public final class AddressDatabase {
@@ -82,8 +81,8 @@ public final class AddressDatabase {
     private static Optional<Object> at(Object entry, String... path) {
         Optional<Object> value = Optional.of(entry);
         for (String key : path) {
-            value = value.flatMap(
-                    outer -> outer instanceof Map<?, ?> map ? Optional.<Object>ofNullable(map.get(key)) : Optional.empty());
+            value = value.flatMap(outer ->
+                    outer instanceof Map<?, ?> map ? Optional.<Object>ofNullable(map.get(key)) : Optional.empty());
         }
         return value;
     }

@@ -1,14 +1,14 @@
 package com.jitrace.app.geo;
 
-import java.util.Arrays;
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The outlines of countries and regions (Natural Earth, public domain), which {@code src/build/outlines.mjs} makes. A file is read at its first use.

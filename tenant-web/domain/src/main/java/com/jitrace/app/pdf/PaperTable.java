@@ -1,9 +1,8 @@
 package com.jitrace.app.pdf;
 
-import java.util.ArrayList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-
 import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
 
 /** Draws a table in small type. A row stays on one page, and each page repeats the header. */
@@ -54,7 +53,9 @@ record PaperTable(Pages pages, Lines lines, PDStructureElement table, List<Integ
     }
 
     private float width(int column) {
-        return Pages.WIDTH * shares.get(column) / shares.stream().mapToInt(Integer::intValue).sum();
+        return Pages.WIDTH
+                * shares.get(column)
+                / shares.stream().mapToInt(Integer::intValue).sum();
     }
 
     private static float height(List<List<String>> cells) {

@@ -10,7 +10,7 @@ package com.jitrace.app.channel.alert;
  */
 public record Alert(
         long id,
-        Finding finding,
+        AlertFinding finding,
         String partnerName,
         String productName,
         long openedAt,

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.alert;
 
-import java.util.Optional;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.Optional;
 
 /**
  * Which alerts a list shows.
@@ -9,8 +9,10 @@ import com.jitrace.app.organisation.tenancy.Sql;
  * @param partner a party's id, or ""
  * @param text in the name of the product or partner, the lot, or the name of the item like "7F3KQ/12"; or ""
  */
-public record AlertFilter(boolean open, Optional<AlertKind> kind, String partner, Assignee assignee, String text, Order order) {
-    public static final AlertFilter OPEN = new AlertFilter(true, Optional.empty(), "", Assignee.ANYONE, "", Order.STRONGEST);
+public record AlertFilter(
+        boolean open, Optional<AlertKind> kind, String partner, Assignee assignee, String text, Order order) {
+    public static final AlertFilter OPEN =
+            new AlertFilter(true, Optional.empty(), "", Assignee.ANYONE, "", Order.STRONGEST);
 
     public enum Assignee {
         ANYONE,
@@ -40,7 +42,11 @@ public record AlertFilter(boolean open, Optional<AlertKind> kind, String partner
                         !text.isEmpty(),
                         "a.product_id IN (SELECT id FROM product WHERE name LIKE ?) OR a.partner IN (SELECT party_id FROM partner WHERE name LIKE ?)"
                                 + " OR a.lot COLLATE utf8mb4_unicode_ci LIKE ? OR a.ref = ? OR CONCAT(a.ref, '/', a.item_index) = ?",
-                        anywhere, anywhere, anywhere, Sql.ascii(text), Sql.ascii(text));
+                        anywhere,
+                        anywhere,
+                        anywhere,
+                        Sql.ascii(text),
+                        Sql.ascii(text));
     }
 
     Sql orderBy() {

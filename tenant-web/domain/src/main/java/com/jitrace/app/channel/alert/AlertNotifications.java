@@ -1,21 +1,21 @@
 package com.jitrace.app.channel.alert;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Clock;
-import java.util.stream.Collectors;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import jakarta.inject.Inject;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.account.Role;
-import org.hibernate.Session;
-import java.util.Set;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.event.StoredEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.jitrace.app.organisation.event.Subscriber;
+import org.hibernate.Session;
 
 /** Notifies a brand's people of strong alerts, on their overview and by mail as each has chosen. */
 @ApplicationScoped
@@ -51,20 +51,28 @@ class AlertNotifications implements Subscriber {
         AlertRaised raised = event.as(AlertRaised.class);
         if (raised.strength().equals(Strength.STRONG.name())) {
             databases
-                    .of(organisation, session -> new Alerts(session).find(raised.alert()).filter(alert -> alert.isOpen() && hasRoom(session)))
-                    .ifPresent(alert -> notifying.roles(organisation, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER), event, news(alert)));
+                    .of(
+                            organisation,
+                            session -> new Alerts(session)
+                                    .find(raised.alert())
+                                    .filter(alert -> alert.isOpen() && hasRoom(session)))
+                    .ifPresent(alert -> notifying.roles(
+                            organisation, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER), event, news(alert)));
         }
         return Result.DONE;
     }
 
     private boolean hasRoom(Session session) {
         long since = clock.millis() - Duration.ofHours(1).toMillis();
-        return Sql.of("SELECT COUNT(DISTINCT source) FROM notice WHERE kind = ? AND told_at > ?", KIND, since).number(session)
+        return Sql.of("SELECT COUNT(DISTINCT source) FROM notice WHERE kind = ? AND told_at > ?", KIND, since)
+                        .number(session)
                 < NOTIFIED_PER_HOUR_MAX;
     }
 
     private static NewNotification news(Alert alert) {
-        String names = Stream.of(alert.partnerName(), alert.productName()).filter(name -> !name.isEmpty()).collect(Collectors.joining(" · "));
+        String names = Stream.of(alert.partnerName(), alert.productName())
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.joining(" · "));
         return new NewNotification(KIND, alert.finding().kind() + " " + names, "/console/case.xhtml?id=" + alert.id());
     }
 }

@@ -16,7 +16,7 @@ public record AlertWording(Alert alert, Texts text) {
 
     /** What happened, with the figures, the partner and the places. */
     public String sentence() {
-        Finding.Extent extent = alert.finding().extent();
+        AlertFinding.Extent extent = alert.finding().extent();
         return text.say(
                 key("what"),
                 extent.items(),
@@ -32,11 +32,10 @@ public record AlertWording(Alert alert, Texts text) {
     }
 
     public List<String> reasons() {
-        return alert.finding().reasons().stream()
-                .map(this::reason).toList();
+        return alert.finding().reasons().stream().map(this::reason).toList();
     }
 
-    public String reason(Finding.Reason reason) {
+    public String reason(AlertFinding.Reason reason) {
         return text.say("alert.reason." + reason.id(), argument(reason.argument()));
     }
 

@@ -1,10 +1,9 @@
 package com.jitrace.app.channel.alert;
 
-import java.nio.charset.StandardCharsets;
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-
-import com.jitrace.app.organisation.tenancy.Sql;
+import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -55,8 +54,8 @@ public record Alerts(Session session) {
     }
 
     /** Opens an alert, or replaces the finding of the open one. */
-    void store(Finding finding, long now) {
-        Finding.Goods goods = finding.goods();
+    void store(AlertFinding finding, long now) {
+        AlertFinding.Goods goods = finding.goods();
         Sql figures = Sql.of(
                 "strength = ?, partner = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, reasons = ?,"
                         + " changed_at = ?",
@@ -93,20 +92,21 @@ public record Alerts(Session session) {
     }
 
     private static Alert alert(ResultSet row) throws SQLException {
-        Finding finding = new Finding(
+        AlertFinding finding = new AlertFinding(
                 AlertKind.valueOf(row.getString("kind")),
                 row.getString("subject"),
                 Strength.ofRank(row.getInt("strength")),
                 row.getString("partner"),
-                new Finding.Goods(
+                new AlertFinding.Goods(
                         row.getString("product_id"),
                         row.getString("lot"),
                         row.getString("ref"),
                         row.getInt("item_index")),
-                new Finding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("places"))),
+                new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("places"))),
                 words(row.getString("reasons")).stream()
                         .map(reason -> reason.split("=", 2))
-                        .map(pair -> new Finding.Reason(pair[0], URLDecoder.decode(pair[1], StandardCharsets.UTF_8)))
+                        .map(pair ->
+                                new AlertFinding.Reason(pair[0], URLDecoder.decode(pair[1], StandardCharsets.UTF_8)))
                         .toList());
         return new Alert(
                 row.getLong("id"),

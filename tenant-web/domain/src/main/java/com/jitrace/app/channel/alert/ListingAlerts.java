@@ -1,15 +1,15 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import java.util.List;
 import com.jitrace.app.insight.stock.ListPage;
-import java.util.Map;
-import java.util.Optional;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Shows a brand its alerts. */
 @ApplicationScoped
@@ -56,7 +56,9 @@ public class ListingAlerts {
 
     public OpenAlerts read() {
         return unitOfWork.inOwnDatabase(session -> {
-            Map<String, Long> byStrength = Sql.of("SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength").sums(session);
+            Map<String, Long> byStrength = Sql.of(
+                            "SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength")
+                    .sums(session);
             long all = byStrength.values().stream().mapToLong(Long::longValue).sum();
             return new OpenAlerts(all, all - byStrength.getOrDefault(String.valueOf(Strength.WEAK.rank()), 0L));
         });
@@ -64,7 +66,8 @@ public class ListingAlerts {
 
     /** The partners that any alert names, by name. */
     public List<AlertedPartner> all() {
-        return unitOfWork.inOwnDatabase(session -> Sql.of("SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
+                        "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
                 .list(session, row -> new AlertedPartner(row.getString(1), row.getString(2))));
     }
 }

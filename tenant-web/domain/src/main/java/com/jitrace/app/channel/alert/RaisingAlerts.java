@@ -1,16 +1,15 @@
 package com.jitrace.app.channel.alert;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import com.jitrace.app.organisation.tenancy.Sql;
-
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Turns findings into alerts, in the caller's transaction on the brand's database. The same finding twice changes nothing. */
@@ -29,7 +28,7 @@ public class RaisingAlerts {
     }
 
     /** Returns the open alert of the subject; empty when a person has decided on it and the finding says too little more. */
-    public Optional<Alert> raise(Session session, Finding finding) {
+    public Optional<Alert> raise(Session session, AlertFinding finding) {
         Alerts alerts = new Alerts(session);
         Optional<Alert> before = alerts.latest(finding.kind(), finding.subject());
         if (before.isPresent() && !isNews(before.get(), finding)) {
@@ -58,8 +57,8 @@ public class RaisingAlerts {
     }
 
     /** Raises these findings, which are all of their kind that hold now, and ends the other open alerts of the kind. */
-    public void replace(Session session, AlertKind kind, List<Finding> findings) {
-        Set<String> subjects = findings.stream().map(Finding::subject).collect(Collectors.toSet());
+    public void replace(Session session, AlertKind kind, List<AlertFinding> findings) {
+        Set<String> subjects = findings.stream().map(AlertFinding::subject).collect(Collectors.toSet());
         findings.forEach(finding -> raise(session, finding));
         Sql.of("SELECT subject FROM alert WHERE kind = ? AND closed_as = 0", kind.name()).texts(session).stream()
                 .filter(subject -> !subjects.contains(subject))
@@ -79,9 +78,9 @@ public class RaisingAlerts {
                 .forEach(id -> new Alerts(session).decide(id, Alert.ENDED, now));
     }
 
-    private static boolean isNews(Alert before, Finding finding) {
-        Finding.Extent then = before.finding().extent();
-        Finding.Extent now = finding.extent();
+    private static boolean isNews(Alert before, AlertFinding finding) {
+        AlertFinding.Extent then = before.finding().extent();
+        AlertFinding.Extent now = finding.extent();
         if (before.isOpen()) {
             return !before.finding().equals(finding);
         } else if (before.decision().equals(Alert.ENDED) || isStronger(finding, before.finding())) {
@@ -92,7 +91,7 @@ public class RaisingAlerts {
         return finding.goods().isOneItem() ? now.times() > 2 * then.times() : now.items() > 2 * then.items();
     }
 
-    private static boolean isStronger(Finding finding, Finding other) {
+    private static boolean isStronger(AlertFinding finding, AlertFinding other) {
         return finding.strength().compareTo(other.strength()) > 0;
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.Concern;
-import com.jitrace.app.channel.alert.Finding;
 import com.jitrace.app.organisation.tenancy.Sql;
 
 /** Says in SQL which items an alert is about. */
@@ -11,9 +11,11 @@ final class AlertStretches {
 
     /** A query with the columns ref, first_index, last_index, places (as {@link CheckPlace} stores them) and holder. Its rows may overlap. */
     static Sql of(Alert alert, long now) {
-        Finding finding = alert.finding();
-        Finding.Goods goods = finding.goods();
-        Sql item = Sql.of("SELECT ref, item_index AS first_index, item_index AS last_index, '' AS places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0", alert.id());
+        AlertFinding finding = alert.finding();
+        AlertFinding.Goods goods = finding.goods();
+        Sql item = Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index, '' AS places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0",
+                alert.id());
         return switch (finding.kind()) {
             case COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION -> item;
             case DIVERSION -> sighted(Concern.OUTSIDE, ofLot(finding));
@@ -21,27 +23,46 @@ final class AlertStretches {
             case ENDED_PARTNER -> sighted(Concern.ENDED_PARTNER, ofLot(finding));
             case UNRELEASED_GOODS_CHECKED -> sighted(Concern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));
             case CANCELLED_GOODS_CHECKED -> sighted(Concern.CANCELLED, Sql.of("ref = ?", goods.ref()));
-            case REFUSED_ATTEMPT -> Sql.of("SELECT ref, first_index, last_index, place AS places, holder FROM refused_attempt WHERE party = ? AND ref = ?", finding.partner(), goods.ref());
-            case NOT_ARRIVED -> Sql.of("SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"
-                    + " WHERE kind = 'MISSING' AND ended = '' AND receiver = ? AND ref = ?", finding.partner(), goods.ref());
-            case LATE_SHIPMENT -> Sql.of("SELECT r.ref, r.first_index, r.last_index, '' AS places, r.addressee AS holder FROM rm_holding h"
-                    + " JOIN rm_run r ON r.ref = h.ref AND r.custodian = h.custodian AND r.addressee = h.addressee AND r.place = h.place AND r.status = h.status"
-                    + " WHERE h.addressee = ? AND h.ref = ? AND h.due BETWEEN 1 AND ?", finding.partner(), goods.ref(), now);
-            case CONSUMER_REPORT -> Sql.of("SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"
-                    + " MAX(a.partner) AS holder FROM alert a JOIN case_report c ON c.alert_id = a.id AND c.raised JOIN problem_report p ON p.id = c.report_id"
-                    + " WHERE a.id = ? GROUP BY p.ref, p.item_index", alert.id());
+            case REFUSED_ATTEMPT ->
+                Sql.of(
+                        "SELECT ref, first_index, last_index, place AS places, holder FROM refused_attempt WHERE party = ? AND ref = ?",
+                        finding.partner(),
+                        goods.ref());
+            case NOT_ARRIVED ->
+                Sql.of(
+                        "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"
+                                + " WHERE kind = 'MISSING' AND ended = '' AND receiver = ? AND ref = ?",
+                        finding.partner(),
+                        goods.ref());
+            case LATE_SHIPMENT ->
+                Sql.of(
+                        "SELECT r.ref, r.first_index, r.last_index, '' AS places, r.addressee AS holder FROM rm_holding h"
+                                + " JOIN rm_run r ON r.ref = h.ref AND r.custodian = h.custodian AND r.addressee = h.addressee AND r.place = h.place AND r.status = h.status"
+                                + " WHERE h.addressee = ? AND h.ref = ? AND h.due BETWEEN 1 AND ?",
+                        finding.partner(),
+                        goods.ref(),
+                        now);
+            case CONSUMER_REPORT ->
+                Sql.of(
+                        "SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"
+                                + " MAX(a.partner) AS holder FROM alert a JOIN case_report c ON c.alert_id = a.id AND c.raised JOIN problem_report p ON p.id = c.report_id"
+                                + " WHERE a.id = ? GROUP BY p.ref, p.item_index",
+                        alert.id());
         };
     }
 
-    private static Sql ofLot(Finding finding) {
-        Finding.Goods goods = finding.goods();
+    private static Sql ofLot(AlertFinding finding) {
+        AlertFinding.Goods goods = finding.goods();
         return Sql.of("holder = ? AND product_id = ? AND lot = ?", finding.partner(), goods.productId(), goods.lot())
                 .andIf(!goods.ref().isEmpty(), "ref = ?", goods.ref());
     }
 
     private static Sql sighted(Concern concern, Sql goods) {
-        return Sql.of("SELECT ref, item_index AS first_index, item_index AS last_index,"
-                + " GROUP_CONCAT(DISTINCT CONCAT(place, IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
-                + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder", concern.name(), goods);
+        return Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index,"
+                        + " GROUP_CONCAT(DISTINCT CONCAT(place, IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
+                        + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder",
+                concern.name(),
+                goods);
     }
 }

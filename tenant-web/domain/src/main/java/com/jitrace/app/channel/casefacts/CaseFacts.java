@@ -1,18 +1,18 @@
 package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
-import java.util.stream.Collectors;
-import com.jitrace.app.channel.alert.Finding;
-import java.util.HashMap;
-import com.jitrace.app.text.ItemNumbers;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.geo.Regions;
-import org.hibernate.Session;
 import com.jitrace.app.organisation.tenancy.Sql;
-import java.util.stream.Stream;
+import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /**
  * The facts of an alert as they are at this time, in the caller's transaction on the brand's database.
@@ -37,21 +37,38 @@ public record CaseFacts(Session session, Alert alert, long now) {
      */
     public record WayStep(long at, String act, String author, String receiver, String region) {
         public String in(Texts text) {
-            return Stream.of(receiver.isEmpty() ? author : author + " → " + receiver, Regions.name(region, text.language()))
-                    .filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+            return Stream.of(
+                            receiver.isEmpty() ? author : author + " → " + receiver,
+                            Regions.name(region, text.language()))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(" · "));
         }
     }
 
     public CaseItems items() {
-        List<ItemLines.Stretch> stretches = Sql.of("SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", stretches(), STRETCHES_MAX + 1)
-                .list(session, row -> new ItemLines.Stretch(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"),
-                        CheckPlace.read(row.getString("places")), row.getString("holder")));
-        return new CaseItems(new ItemLines(session, alert.finding().partner(), names()).of(stretches.stream().limit(STRETCHES_MAX).toList()), stretches.size() > STRETCHES_MAX);
+        List<ItemLines.Stretch> stretches = Sql.of(
+                        "SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", stretches(), STRETCHES_MAX + 1)
+                .list(
+                        session,
+                        row -> new ItemLines.Stretch(
+                                row.getString("ref"),
+                                row.getInt("first_index"),
+                                row.getInt("last_index"),
+                                CheckPlace.read(row.getString("places")),
+                                row.getString("holder")));
+        return new CaseItems(
+                new ItemLines(session, alert.finding().partner(), names())
+                        .of(stretches.stream().limit(STRETCHES_MAX).toList()),
+                stretches.size() > STRETCHES_MAX);
     }
 
     /** All checks of the alert's items, newest first. */
     public List<DayChecks> checks() {
-        return checks(session, Sql.of("(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c", stretches()));
+        return checks(
+                session,
+                Sql.of(
+                        "(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c",
+                        stretches()));
     }
 
     /** The same for any item. */
@@ -60,36 +77,63 @@ public record CaseFacts(Session session, Alert alert, long now) {
     }
 
     private static List<DayChecks> checks(Session session, Sql rows) {
-        return Sql.of("SELECT epoch_day, place, guessed, SUM(checks) AS total FROM ? GROUP BY epoch_day, place, guessed HAVING total > 0"
-                + " ORDER BY epoch_day DESC, total DESC, place, guessed LIMIT ?", rows, CHECK_ROWS_MAX)
-                .list(session, row -> new DayChecks(LocalDate.ofEpochDay(row.getLong(1)), new CheckPlace(row.getString(2), row.getBoolean(3)), row.getInt(4)));
+        return Sql.of(
+                        "SELECT epoch_day, place, guessed, SUM(checks) AS total FROM ? GROUP BY epoch_day, place, guessed HAVING total > 0"
+                                + " ORDER BY epoch_day DESC, total DESC, place, guessed LIMIT ?",
+                        rows,
+                        CHECK_ROWS_MAX)
+                .list(
+                        session,
+                        row -> new DayChecks(
+                                LocalDate.ofEpochDay(row.getLong(1)),
+                                new CheckPlace(row.getString(2), row.getBoolean(3)),
+                                row.getInt(4)));
     }
 
     /** The condition for the case's reports: those that were attached, and those about its items that came while it was open or earlier. */
     public Sql reports() {
-        return Sql.of("r.id IN (SELECT id FROM (SELECT report_id AS id FROM case_report WHERE alert_id = ? UNION SELECT o.id FROM (?) s"
-                + " JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index WHERE o.reported_at <= ?) attached)",
-                alert.id(), stretches(), alert.isOpen() ? Long.MAX_VALUE : alert.changedAt());
+        return Sql.of(
+                "r.id IN (SELECT id FROM (SELECT report_id AS id FROM case_report WHERE alert_id = ? UNION SELECT o.id FROM (?) s"
+                        + " JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index WHERE o.reported_at <= ?) attached)",
+                alert.id(),
+                stretches(),
+                alert.isOpen() ? Long.MAX_VALUE : alert.changedAt());
     }
 
     /** The first of the alert's items that somebody has checked or reported, so that their codes are no secret any more. */
     public List<ItemNumbers> seenItems(int itemsMax) {
-        return Sql.of("SELECT c.ref, c.item_index FROM (?) s JOIN item_check_sum c ON c.ref = s.ref AND c.item_index BETWEEN s.first_index AND s.last_index WHERE c.checks > 0"
-                + " UNION SELECT o.ref, o.item_index FROM (?) s JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index"
-                + " ORDER BY 1, 2 LIMIT ?", stretches(), stretches(), itemsMax)
+        return Sql.of(
+                        "SELECT c.ref, c.item_index FROM (?) s JOIN item_check_sum c ON c.ref = s.ref AND c.item_index BETWEEN s.first_index AND s.last_index WHERE c.checks > 0"
+                                + " UNION SELECT o.ref, o.item_index FROM (?) s JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index"
+                                + " ORDER BY 1, 2 LIMIT ?",
+                        stretches(),
+                        stretches(),
+                        itemsMax)
                 .list(session, row -> new ItemNumbers(row.getString(1), row.getInt(2), row.getInt(2)));
     }
 
     /** The newest entries about the alert's one item, newest first; empty for an alert about many. */
     public List<WayStep> way() {
-        Finding.Goods goods = alert.finding().goods();
+        AlertFinding.Goods goods = alert.finding().goods();
         if (!goods.isOneItem()) {
             return List.of();
         }
         Map<String, String> names = names();
-        return Sql.of("SELECT IF(captured_at > 0, captured_at, block_time), act, author, to_party, region FROM rm_event"
-                + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?", goods.ref(), goods.index(), goods.index(), STEPS_MAX)
-                .list(session, row -> new WayStep(row.getLong(1), row.getString(2), names.getOrDefault(row.getString(3), ""), names.getOrDefault(row.getString(4), ""), row.getString(5)));
+        return Sql.of(
+                        "SELECT IF(captured_at > 0, captured_at, block_time), act, author, to_party, region FROM rm_event"
+                                + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
+                        goods.ref(),
+                        goods.index(),
+                        goods.index(),
+                        STEPS_MAX)
+                .list(
+                        session,
+                        row -> new WayStep(
+                                row.getLong(1),
+                                row.getString(2),
+                                names.getOrDefault(row.getString(3), ""),
+                                names.getOrDefault(row.getString(4), ""),
+                                row.getString(5)));
     }
 
     private Sql stretches() {
@@ -99,7 +143,8 @@ public record CaseFacts(Session session, Alert alert, long now) {
     /** Of the brand and its partners, by party. */
     private Map<String, String> names() {
         Map<String, String> names = new HashMap<>();
-        Sql.of("SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
+        Sql.of(
+                        "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
                 .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
                 .forEach(party -> names.put(party.getKey(), party.getValue()));
         return names;

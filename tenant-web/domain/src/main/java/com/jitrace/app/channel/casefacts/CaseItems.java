@@ -1,11 +1,11 @@
 package com.jitrace.app.channel.casefacts;
 
-import java.util.stream.Collectors;
 import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.text.Texts;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.jitrace.app.text.Texts;
 
 /**
  * The items of a case, by shipment, pallet and case.
@@ -29,19 +29,36 @@ public record CaseItems(List<ItemLine> lines, boolean cut) {
         return lines.stream()
                 .filter(line -> !line.shipment().equals(ItemLine.Shipment.NONE))
                 .collect(Collectors.groupingBy(ItemLine::shipment, LinkedHashMap::new, Collectors.toList()))
-                .entrySet().stream()
-                .map(group -> new Shipped(group.getKey(), group.getValue().stream().mapToInt(ItemLine::count).sum(),
-                        group.getValue().stream().map(ItemLine::caseNumber).filter(number -> !number.isEmpty()).distinct().count()))
+                .entrySet()
+                .stream()
+                .map(group -> new Shipped(
+                        group.getKey(),
+                        group.getValue().stream().mapToInt(ItemLine::count).sum(),
+                        group.getValue().stream()
+                                .map(ItemLine::caseNumber)
+                                .filter(number -> !number.isEmpty())
+                                .distinct()
+                                .count()))
                 .toList();
     }
 
     /** For people: items are counted from 1, and a byte order mark tells spreadsheets the encoding. */
     public String csv(Texts text) {
         StringBuilder csv = new StringBuilder("\uFEFF");
-        csv.append(CsvLine.of(Stream.of("batch", "first", "last", "case", "pallet", "shipped", "sender", "places", "holder")
-                .map(column -> text.say("case.column." + column)).toList()));
-        lines.forEach(line -> csv.append(CsvLine.of(List.of(line.items().ref(), String.valueOf(line.items().first() + 1), String.valueOf(line.items().last() + 1),
-                labelled(line.caseNumber()), labelled(line.palletNumber()), line.shipment().day(), line.shipment().sender(), line.placesIn(text), line.holder()))));
+        csv.append(CsvLine.of(
+                Stream.of("batch", "first", "last", "case", "pallet", "shipped", "sender", "places", "holder")
+                        .map(column -> text.say("case.column." + column))
+                        .toList()));
+        lines.forEach(line -> csv.append(CsvLine.of(List.of(
+                line.items().ref(),
+                String.valueOf(line.items().first() + 1),
+                String.valueOf(line.items().last() + 1),
+                labelled(line.caseNumber()),
+                labelled(line.palletNumber()),
+                line.shipment().day(),
+                line.shipment().sender(),
+                line.placesIn(text),
+                line.holder()))));
         return cut ? csv + CsvLine.of(List.of(text.say("case.items-cut", count()))) : csv.toString();
     }
 

@@ -1,10 +1,10 @@
 package com.jitrace.app.channel.casefacts;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import com.jitrace.app.geo.Regions;
-import java.util.stream.Stream;
 import com.jitrace.app.text.Texts;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a code was checked.
@@ -26,7 +26,9 @@ public record CheckPlace(String region, boolean guessed) {
     }
 
     public static String write(List<CheckPlace> places) {
-        return places.stream().map(place -> place.region() + (place.guessed() ? GUESS : "")).collect(Collectors.joining(" "));
+        return places.stream()
+                .map(place -> place.region() + (place.guessed() ? GUESS : ""))
+                .collect(Collectors.joining(" "));
     }
 
     public String in(Texts text) {

@@ -1,12 +1,12 @@
 package com.jitrace.app.channel.casefacts;
 
-import java.util.stream.Collectors;
-import java.time.Instant;
 import com.jitrace.app.text.ItemNumbers;
-import java.util.List;
-import java.time.LocalDate;
 import com.jitrace.app.text.Texts;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Neighbouring items of a case about which the same is known.
@@ -17,14 +17,23 @@ import java.time.ZoneOffset;
  * @param places where they were checked, or where a partner scanned them
  * @param holder the name of who has them by the record, if that is not the alert's partner; or ""
  */
-public record ItemLine(ItemNumbers items, String caseNumber, String palletNumber, Shipment shipment, List<CheckPlace> places, String holder) {
+public record ItemLine(
+        ItemNumbers items,
+        String caseNumber,
+        String palletNumber,
+        Shipment shipment,
+        List<CheckPlace> places,
+        String holder) {
     /** @param at milliseconds since 1970 */
     public record Shipment(long at, String sender) {
         public static final Shipment NONE = new Shipment(0, "");
 
         /** The day in UTC, or "". */
         public String day() {
-            return at == 0 ? "" : LocalDate.ofInstant(Instant.ofEpochMilli(at), ZoneOffset.UTC).toString();
+            return at == 0
+                    ? ""
+                    : LocalDate.ofInstant(Instant.ofEpochMilli(at), ZoneOffset.UTC)
+                            .toString();
         }
 
         public String in(Texts text) {
@@ -41,7 +50,9 @@ public record ItemLine(ItemNumbers items, String caseNumber, String palletNumber
     }
 
     public String placesIn(Texts text) {
-        return places.stream().map(place -> place.in(text)).collect(Collectors.joining(text.say("alert.place-separator")));
+        return places.stream()
+                .map(place -> place.in(text))
+                .collect(Collectors.joining(text.say("alert.place-separator")));
     }
 
     ItemLine withItems(ItemNumbers others) {

@@ -1,15 +1,15 @@
 package com.jitrace.app.channel.casefacts;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumbers;
-import java.util.List;
-import java.util.Map;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
-import com.jitrace.app.organisation.tenancy.Sql;
 
 /** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
 record ItemLines(Session session, String partner, Map<String, String> names) {
@@ -26,8 +26,10 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
                 .values()
                 .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder)));
         lines.sort(Comparator.comparingLong((ItemLine line) -> line.shipment().at())
-                .thenComparing(ItemLine::palletNumber).thenComparing(ItemLine::caseNumber)
-                .thenComparing(line -> line.items().ref()).thenComparingInt(line -> line.items().first()));
+                .thenComparing(ItemLine::palletNumber)
+                .thenComparing(ItemLine::caseNumber)
+                .thenComparing(line -> line.items().ref())
+                .thenComparingInt(line -> line.items().first()));
         return lines;
     }
 
@@ -37,14 +39,23 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
         int first = stretches.stream().mapToInt(Stretch::first).min().orElseThrow();
         int last = stretches.stream().mapToInt(Stretch::last).max().orElseThrow();
         IndexRanges<List<CheckPlace>> wanted = new IndexRanges<>();
-        stretches.forEach(stretch -> wanted.put(new IndexRanges.Range<>(stretch.first(), stretch.last(), stretch.places())));
+        stretches.forEach(
+                stretch -> wanted.put(new IndexRanges.Range<>(stretch.first(), stretch.last(), stretch.places())));
         IndexRanges<Packing> packings = packings(ref, first, last, holder);
         String holderName = holder.equals(partner) ? "" : names.getOrDefault(holder, "");
         List<ItemLine> lines = new ArrayList<>();
         for (IndexRanges.Range<List<CheckPlace>> stretch : wanted.within(first, last)) {
             for (IndexRanges.Range<Packing> part : packings.within(stretch.first(), stretch.last())) {
                 Packing packing = part.value();
-                append(lines, new ItemLine(new ItemNumbers(ref, part.first(), part.last()), packing.caseNumber(), packing.palletNumber(), packing.shipment(), stretch.value(), holderName));
+                append(
+                        lines,
+                        new ItemLine(
+                                new ItemNumbers(ref, part.first(), part.last()),
+                                packing.caseNumber(),
+                                packing.palletNumber(),
+                                packing.shipment(),
+                                stretch.value(),
+                                holderName));
             }
         }
         return lines;
@@ -52,8 +63,11 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
 
     private static void append(List<ItemLine> lines, ItemLine line) {
         ItemNumbers items = line.items();
-        if (!lines.isEmpty() && lines.getLast().items().last() + 1 == items.first() && lines.getLast().withItems(items).equals(line)) {
-            lines.add(line.withItems(new ItemNumbers(items.ref(), lines.removeLast().items().first(), items.last())));
+        if (!lines.isEmpty()
+                && lines.getLast().items().last() + 1 == items.first()
+                && lines.getLast().withItems(items).equals(line)) {
+            lines.add(line.withItems(
+                    new ItemNumbers(items.ref(), lines.removeLast().items().first(), items.last())));
         } else {
             lines.add(line);
         }
@@ -63,19 +77,34 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
     private IndexRanges<Packing> packings(String ref, int first, int last, String holder) {
         IndexRanges<Packing> packings = new IndexRanges<>();
         packings.put(new IndexRanges.Range<>(first, last, Packing.NONE));
-        Sql.of("SELECT r.first_index, r.last_index, COALESCE(c.sscc, r.unit), COALESCE(p.sscc, u.inside) FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
-                + " LEFT JOIN unit_label c ON c.unit_id = r.unit LEFT JOIN unit_label p ON p.unit_id = u.inside"
-                + " WHERE r.ref = ? AND r.first_index <= ? AND r.last_index >= ?", ref, last, first)
-                .list(session, row -> packing(row, ItemLine.Shipment.NONE)).forEach(packings::put);
-        Sql.of("SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit), IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)),"
-                + " IF(e.captured_at > 0, e.captured_at, e.block_time), e.author FROM rm_event e"
-                + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
-                + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index", ref, last, first, holder)
-                .list(session, row -> packing(row, new ItemLine.Shipment(row.getLong(5), names.getOrDefault(row.getString(6), "")))).forEach(packings::put);
+        Sql.of(
+                        "SELECT r.first_index, r.last_index, COALESCE(c.sscc, r.unit), COALESCE(p.sscc, u.inside) FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
+                                + " LEFT JOIN unit_label c ON c.unit_id = r.unit LEFT JOIN unit_label p ON p.unit_id = u.inside"
+                                + " WHERE r.ref = ? AND r.first_index <= ? AND r.last_index >= ?",
+                        ref,
+                        last,
+                        first)
+                .list(session, row -> packing(row, ItemLine.Shipment.NONE))
+                .forEach(packings::put);
+        Sql.of(
+                        "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit), IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)),"
+                                + " IF(e.captured_at > 0, e.captured_at, e.block_time), e.author FROM rm_event e"
+                                + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
+                                + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index",
+                        ref,
+                        last,
+                        first,
+                        holder)
+                .list(
+                        session,
+                        row -> packing(
+                                row, new ItemLine.Shipment(row.getLong(5), names.getOrDefault(row.getString(6), ""))))
+                .forEach(packings::put);
         return packings;
     }
 
     private static IndexRanges.Range<Packing> packing(ResultSet row, ItemLine.Shipment shipment) throws SQLException {
-        return new IndexRanges.Range<>(row.getInt(1), row.getInt(2), new Packing(row.getString(3), row.getString(4), shipment));
+        return new IndexRanges.Range<>(
+                row.getInt(1), row.getInt(2), new Packing(row.getString(3), row.getString(4), shipment));
     }
 }

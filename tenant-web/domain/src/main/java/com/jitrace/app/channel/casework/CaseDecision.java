@@ -1,12 +1,11 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.channel.alert.AlertKind;
-import java.util.Set;
-
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import java.util.List;
-import com.jitrace.app.consumer.scananalysis.Mark;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the brand concludes about an alert; the key of the text is {@code alert.decision.<name>}. */
 public enum CaseDecision {
@@ -18,20 +17,24 @@ public enum CaseDecision {
 
     /** Those that fit an alert. */
     public static List<CaseDecision> of(Alert alert) {
-        return isAboutCode(alert) ? List.of(COPIED, SHOWN_IN_PUBLIC, EXPLAINED, NOT_FOLLOWED_UP) : List.of(CONFIRMED, EXPLAINED, NOT_FOLLOWED_UP);
+        return isAboutCode(alert)
+                ? List.of(COPIED, SHOWN_IN_PUBLIC, EXPLAINED, NOT_FOLLOWED_UP)
+                : List.of(CONFIRMED, EXPLAINED, NOT_FOLLOWED_UP);
     }
 
     /** The mark that this decision on an alert gives to its code. */
-    public Optional<Mark> mark(Alert alert) {
+    public Optional<CodeMark> mark(Alert alert) {
         return switch (this) {
-            case COPIED -> Optional.of(Mark.COPIED);
-            case SHOWN_IN_PUBLIC -> Optional.of(Mark.SHOWN_IN_PUBLIC);
-            case EXPLAINED -> isAboutCode(alert) ? Optional.of(Mark.EXPLAINED) : Optional.empty();
+            case COPIED -> Optional.of(CodeMark.COPIED);
+            case SHOWN_IN_PUBLIC -> Optional.of(CodeMark.SHOWN_IN_PUBLIC);
+            case EXPLAINED -> isAboutCode(alert) ? Optional.of(CodeMark.EXPLAINED) : Optional.empty();
             case CONFIRMED, NOT_FOLLOWED_UP -> Optional.empty();
         };
     }
 
     private static boolean isAboutCode(Alert alert) {
-        return alert.finding().goods().isOneItem() && Set.of(AlertKind.COPY, AlertKind.CHECKS_AFTER_SALE, AlertKind.FAR_REGISTRATION).contains(alert.finding().kind());
+        return alert.finding().goods().isOneItem()
+                && Set.of(AlertKind.COPY, AlertKind.CHECKS_AFTER_SALE, AlertKind.FAR_REGISTRATION)
+                        .contains(alert.finding().kind());
     }
 }

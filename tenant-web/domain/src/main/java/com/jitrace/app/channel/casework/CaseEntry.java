@@ -23,6 +23,7 @@ public record CaseEntry(CaseStep step, String who, String subject, String words,
 
     /** Who did what. */
     public String in(Texts text) {
-        return text.say("case.step." + step, who, step == CaseStep.DECIDED ? text.say("alert.decision." + subject) : subject);
+        return text.say(
+                "case.step." + step, who, step == CaseStep.DECIDED ? text.say("alert.decision." + subject) : subject);
     }
 }

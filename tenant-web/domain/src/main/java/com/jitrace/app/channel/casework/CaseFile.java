@@ -13,7 +13,8 @@ import java.util.List;
  * @param history of the alert's one item; {@link History#NONE} for an alert about many
  * @param way of that item, newest first
  */
-public record CaseFile(Alert alert, String assignee, List<CaseEntry> entries, History history, List<CaseFacts.WayStep> way) {
+public record CaseFile(
+        Alert alert, String assignee, List<CaseEntry> entries, History history, List<CaseFacts.WayStep> way) {
     public CaseFile {
         entries = List.copyOf(entries);
         way = List.copyOf(way);

@@ -1,14 +1,14 @@
 package com.jitrace.app.channel.casework;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import java.util.List;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Set;
-import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 
 /** Notifies the colleague who was given a case. */
 @ApplicationScoped
@@ -33,8 +33,14 @@ class CaseNotifications implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         CaseAssigned assigned = event.as(CaseAssigned.class);
-        notifying.accounts(organisation, List.of(assigned.account()), event,
-                new NewNotification("case.assigned", String.valueOf(assigned.alert()), "/console/case.xhtml?id=" + assigned.alert()));
+        notifying.accounts(
+                organisation,
+                List.of(assigned.account()),
+                event,
+                new NewNotification(
+                        "case.assigned",
+                        String.valueOf(assigned.alert()),
+                        "/console/case.xhtml?id=" + assigned.alert()));
         return Result.DONE;
     }
 }

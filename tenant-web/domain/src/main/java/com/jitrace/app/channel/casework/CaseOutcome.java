@@ -23,6 +23,10 @@ public enum CaseOutcome {
 
     /** Says what happened and what to do. */
     public String in(Texts text) {
-        return text.say("case.outcome." + name(), CaseEntry.WORDS_CHARACTERS_MAX, WorkingOnCases.PHOTOS_MAX, CaseLog.ENTRIES_MAX);
+        return text.say(
+                "case.outcome." + name(),
+                CaseEntry.WORDS_CHARACTERS_MAX,
+                WorkingOnCases.PHOTOS_MAX,
+                CaseLog.ENTRIES_MAX);
     }
 }

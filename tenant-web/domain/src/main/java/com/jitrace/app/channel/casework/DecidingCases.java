@@ -1,24 +1,24 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.channel.alert.Finding;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.Histories;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.ItemNumbers;
-import java.util.List;
-import com.jitrace.app.consumer.scananalysis.Mark;
-import java.util.Optional;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import org.hibernate.Session;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.text.ItemNumbers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
 
 /** Closes alerts with a decision, and marks codes. Both are entered in the security log. */
 @ApplicationScoped
@@ -51,8 +51,10 @@ public class DecidingCases {
                 return CaseOutcome.WORDS;
             }
             close(session, id, decision, words);
-            Finding.Goods goods = alert.get().finding().goods();
-            decision.mark(alert.get()).ifPresent(mark -> mark(session, new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
+            AlertFinding.Goods goods = alert.get().finding().goods();
+            decision.mark(alert.get())
+                    .ifPresent(mark ->
+                            mark(session, new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
             return CaseOutcome.DONE;
         });
     }
@@ -62,13 +64,13 @@ public class DecidingCases {
      *
      * @param named as for {@link ReadingCodeChecks#find}
      */
-    public CaseOutcome mark(String named, Mark mark, String words) {
+    public CaseOutcome mark(String named, CodeMark mark, String words) {
         Optional<ReadingCodeChecks.CodeChecks> code = codes.find(named);
         if (code.isEmpty()) {
             return CaseOutcome.NOT_FOUND;
         } else if (!CaseEntry.areWords(words)) {
             return CaseOutcome.WORDS;
-        } else if (mark == Mark.NONE && code.get().history().mark() == Mark.NONE) {
+        } else if (mark == CodeMark.NONE && code.get().history().mark() == CodeMark.NONE) {
             // lifting a mark also resets the score, which must not happen unasked
             return CaseOutcome.DONE;
         }
@@ -78,21 +80,29 @@ public class DecidingCases {
         });
     }
 
-    private void mark(Session session, ItemNumbers item, Mark mark, String words) {
-        if (mark != Mark.NONE) {
-            Sql.of("SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
-                    item.ref(), item.first(), List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()))
+    private void mark(Session session, ItemNumbers item, CodeMark mark, String words) {
+        if (mark != CodeMark.NONE) {
+            Sql.of(
+                            "SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
+                            item.ref(),
+                            item.first(),
+                            List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()))
                     .list(session, row -> row.getLong(1))
                     .forEach(id -> close(session, id, CaseDecision.valueOf(mark.name()), words));
         }
         new Histories(session).mark(item.ref(), item.first(), mark, unitOfWork.now());
-        log.record(session, unitOfWork.user(), SecurityEvent.Kind.CODE_MARKED, item.ref() + "/" + item.first() + " " + mark + ": " + words.strip());
+        log.record(
+                session,
+                unitOfWork.user(),
+                SecurityEvent.Kind.CODE_MARKED,
+                item.ref() + "/" + item.first() + " " + mark + ": " + words.strip());
     }
 
     private void close(Session session, long id, CaseDecision decision, String words) {
         long now = unitOfWork.now();
         new Alerts(session).decide(id, decision.name(), now);
-        new CaseLog(session, id).add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
+        new CaseLog(session, id)
+                .add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
         events.publish(session, new CaseDecided(id, decision.name()));
         log.record(session, unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
     }

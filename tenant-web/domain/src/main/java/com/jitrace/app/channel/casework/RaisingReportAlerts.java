@@ -1,26 +1,26 @@
 package com.jitrace.app.channel.casework;
 
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import com.jitrace.app.channel.alert.Finding;
-import jakarta.inject.Inject;
-import com.jitrace.app.sync.readmodel.ItemState;
-import java.util.List;
-import java.util.Optional;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.channel.alert.RaisingAlerts;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportReceived;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.report.ReportsClosed;
-import org.hibernate.Session;
-import java.util.Set;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
 
 /** Raises an alert for consumers' reports, by their kind, the item's holder or seller, and the product; and ends it when all of them are closed. */
 @ApplicationScoped
@@ -56,7 +56,9 @@ class RaisingReportAlerts implements Subscriber {
             if (event.type().equals(ReportsClosed.TYPE)) {
                 endAnswered(session);
             } else {
-                Optional.ofNullable(session.find(ProblemReport.class, event.as(ReportReceived.class).report()))
+                Optional.ofNullable(session.find(
+                                ProblemReport.class,
+                                event.as(ReportReceived.class).report()))
                         .filter(report -> isNew(session, report))
                         .ifPresent(report -> raise(session, report));
             }
@@ -66,38 +68,76 @@ class RaisingReportAlerts implements Subscriber {
 
     /** The operators' reports name no item, so they raise nothing. */
     private static boolean isNew(Session session, ProblemReport report) {
-        return !report.ref().isEmpty() && report.status() != ReportStatus.CLOSED
-                && Sql.of("SELECT COUNT(*) FROM case_report WHERE report_id = ? AND raised", report.id()).number(session) == 0;
+        return !report.ref().isEmpty()
+                && report.status() != ReportStatus.CLOSED
+                && Sql.of("SELECT COUNT(*) FROM case_report WHERE report_id = ? AND raised", report.id())
+                                .number(session)
+                        == 0;
     }
 
     /** The subject ends with the first report's reference, so that a report after a decision begins a new case with figures of its own. */
     private void raise(Session session, ProblemReport report) {
         String partner = partner(session, report);
         String group = report.words().kind() + "/" + partner + "/" + report.productId() + "/";
-        OpenAlert open = Sql.of("SELECT id, subject FROM alert WHERE kind = ? AND subject LIKE ? AND closed_as = 0 FOR UPDATE", AlertKind.CONSUMER_REPORT.name(), group + "%")
-                .list(session, row -> new OpenAlert(row.getLong(1), row.getString(2))).stream().findFirst()
+        OpenAlert open = Sql.of(
+                        "SELECT id, subject FROM alert WHERE kind = ? AND subject LIKE ? AND closed_as = 0 FOR UPDATE",
+                        AlertKind.CONSUMER_REPORT.name(),
+                        group + "%")
+                .list(session, row -> new OpenAlert(row.getLong(1), row.getString(2)))
+                .stream()
+                .findFirst()
                 .orElse(new OpenAlert(0, group + report.reference()));
-        Sql reports = Sql.of("(SELECT report_id FROM case_report WHERE alert_id = ? AND raised UNION SELECT id FROM problem_report WHERE id = ?) c"
-                + " JOIN problem_report r ON r.id = c.report_id", open.id(), report.id());
-        ReportTally tally = Sql.of("SELECT COUNT(*), COUNT(DISTINCT ref, item_index), COUNT(DISTINCT reported_at DIV ?) FROM ?", DAY_MILLIS, reports)
-                .list(session, row -> new ReportTally(report.words().kind(), row.getInt(1), row.getInt(2), row.getInt(3))).getFirst();
-        List<String> places = Sql.of("SELECT region FROM ? WHERE region <> '' GROUP BY region ORDER BY COUNT(*) DESC, region", reports).texts(session);
-        Finding finding = new Finding(AlertKind.CONSUMER_REPORT, open.subject(), tally.strength(), partner, new Finding.Goods(report.productId(), "", "", -1),
-                new Finding.Extent(tally.items(), tally.reports(), places), tally.reasons());
-        raising.raise(session, finding).ifPresent(alert -> Sql.of(
-                "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE", alert.id(), report.id()).execute(session));
+        Sql reports = Sql.of(
+                "(SELECT report_id FROM case_report WHERE alert_id = ? AND raised UNION SELECT id FROM problem_report WHERE id = ?) c"
+                        + " JOIN problem_report r ON r.id = c.report_id",
+                open.id(),
+                report.id());
+        ReportTally tally = Sql.of(
+                        "SELECT COUNT(*), COUNT(DISTINCT ref, item_index), COUNT(DISTINCT reported_at DIV ?) FROM ?",
+                        DAY_MILLIS,
+                        reports)
+                .list(
+                        session,
+                        row -> new ReportTally(report.words().kind(), row.getInt(1), row.getInt(2), row.getInt(3)))
+                .getFirst();
+        List<String> places = Sql.of(
+                        "SELECT region FROM ? WHERE region <> '' GROUP BY region ORDER BY COUNT(*) DESC, region",
+                        reports)
+                .texts(session);
+        AlertFinding finding = new AlertFinding(
+                AlertKind.CONSUMER_REPORT,
+                open.subject(),
+                tally.strength(),
+                partner,
+                new AlertFinding.Goods(report.productId(), "", "", -1),
+                new AlertFinding.Extent(tally.items(), tally.reports(), places),
+                tally.reasons());
+        raising.raise(session, finding)
+                .ifPresent(alert -> Sql.of(
+                                "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
+                                alert.id(),
+                                report.id())
+                        .execute(session));
     }
 
     /** The partner that has, expects or sold the item; "" when that is the brand. */
     private String partner(Session session, ProblemReport report) {
         ItemState state = model.state(session, report.ref(), report.itemIndex());
-        return Sql.of("SELECT party_id FROM partner WHERE party_id = ?", state.addressee().isEmpty() ? state.custodian() : state.addressee())
-                .texts(session).stream().findFirst().orElse("");
+        return Sql.of(
+                        "SELECT party_id FROM partner WHERE party_id = ?",
+                        state.addressee().isEmpty() ? state.custodian() : state.addressee())
+                .texts(session)
+                .stream()
+                .findFirst()
+                .orElse("");
     }
 
     private void endAnswered(Session session) {
-        Sql.of("SELECT a.subject FROM alert a WHERE a.closed_as = 0 AND a.kind = ? AND NOT EXISTS (SELECT 1 FROM case_report c"
-                + " JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = a.id AND r.status <> 'CLOSED')", AlertKind.CONSUMER_REPORT.name())
-                .texts(session).forEach(subject -> raising.end(session, AlertKind.CONSUMER_REPORT, subject));
+        Sql.of(
+                        "SELECT a.subject FROM alert a WHERE a.closed_as = 0 AND a.kind = ? AND NOT EXISTS (SELECT 1 FROM case_report c"
+                                + " JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = a.id AND r.status <> 'CLOSED')",
+                        AlertKind.CONSUMER_REPORT.name())
+                .texts(session)
+                .forEach(subject -> raising.end(session, AlertKind.CONSUMER_REPORT, subject));
     }
 }

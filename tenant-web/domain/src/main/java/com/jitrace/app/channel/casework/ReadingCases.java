@@ -1,25 +1,25 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.channel.casefacts.CaseFacts;
-import com.jitrace.app.goods.media.CleanPhoto;
-import com.jitrace.app.channel.alert.Finding;
-import java.util.function.Function;
 import com.jitrace.app.consumer.report.HandlingReports;
-import com.jitrace.app.consumer.scananalysis.Histories;
-import jakarta.inject.Inject;
-import java.util.List;
-import com.jitrace.app.insight.stock.ListPage;
-import java.util.Optional;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.StoredReports;
+import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.consumer.report.StoredReports;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Shows the cases of the signed-in user's brand. Each method gives nothing for an alert that does not exist. */
 @ApplicationScoped
@@ -36,16 +36,23 @@ public class ReadingCases {
 
     public Optional<CaseFile> find(long id) {
         return of(id, CaseFacts::alert).map(alert -> {
-            String assignee = alert.assignee().isEmpty() ? "" : accounts.byId(alert.assignee()).map(SignedIn::displayName).orElse("");
-            Finding.Goods goods = alert.finding().goods();
-            return unitOfWork.inOwnDatabase(session -> new CaseFile(alert, assignee, new CaseLog(session, id).all(),
-                    new Histories(session).of(goods.ref(), goods.index(), unitOfWork.now()), new CaseFacts(session, alert, unitOfWork.now()).way()));
+            String assignee = alert.assignee().isEmpty()
+                    ? ""
+                    : accounts.byId(alert.assignee()).map(SignedIn::displayName).orElse("");
+            AlertFinding.Goods goods = alert.finding().goods();
+            return unitOfWork.inOwnDatabase(session -> new CaseFile(
+                    alert,
+                    assignee,
+                    new CaseLog(session, id).all(),
+                    new Histories(session).of(goods.ref(), goods.index(), unitOfWork.now()),
+                    new CaseFacts(session, alert, unitOfWork.now()).way()));
         });
     }
 
     /** Some of a case's facts, read in one transaction. */
     public <T> Optional<T> of(long id, Function<CaseFacts, T> part) {
-        return unitOfWork.inOwnDatabase(session -> new Alerts(session).find(id).map(alert -> part.apply(new CaseFacts(session, alert, unitOfWork.now()))));
+        return unitOfWork.inOwnDatabase(session ->
+                new Alerts(session).find(id).map(alert -> part.apply(new CaseFacts(session, alert, unitOfWork.now()))));
     }
 
     /** A page of the case's reports. */
@@ -61,12 +68,21 @@ public class ReadingCases {
     /** The ids of the case's reports that are not closed and had come by this time. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public List<String> unclosedReports(long id, long until) {
-        return of(id, facts -> new StoredReports(facts.session()).unclosed(facts.reports().andIf(true, "r.reported_at <= ?", until), HandlingReports.CLOSED_REPORTS_MAX)).orElse(List.of());
+        return of(
+                        id,
+                        facts -> new StoredReports(facts.session())
+                                .unclosed(
+                                        facts.reports().andIf(true, "r.reported_at <= ?", until),
+                                        HandlingReports.CLOSED_REPORTS_MAX))
+                .orElse(List.of());
     }
 
     /** One of the case's photos. */
     public Optional<CleanPhoto> one(long id, String hash) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of("SELECT content FROM case_photo WHERE alert_id = ? AND hash = ?", id, Sql.ascii(hash))
-                .list(session, row -> new CleanPhoto(row.getBytes(1))).stream().findFirst());
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
+                        "SELECT content FROM case_photo WHERE alert_id = ? AND hash = ?", id, Sql.ascii(hash))
+                .list(session, row -> new CleanPhoto(row.getBytes(1)))
+                .stream()
+                .findFirst());
     }
 }

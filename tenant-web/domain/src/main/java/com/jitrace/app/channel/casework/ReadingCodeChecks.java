@@ -2,22 +2,22 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.channel.casefacts.CaseFacts;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.channel.casefacts.DayChecks;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
-import java.util.List;
-import java.util.Optional;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import org.hibernate.Session;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.text.ItemNumbers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
 
 /** Shows a brand the checks, the mark and the alerts of one of its codes. */
 @ApplicationScoped
@@ -41,17 +41,25 @@ public class ReadingCodeChecks {
      * @param named the code, its link, or the item's name like 7F3KQ/12
      */
     public Optional<CodeChecks> find(String named) {
-        return unitOfWork.inOwnDatabase(session -> item(session, named).map(item -> new CodeChecks(item,
-                new Histories(session).of(item.ref(), item.first(), unitOfWork.now()),
-                CaseFacts.checksOf(session, item.ref(), item.first()),
-                new Alerts(session).ofItem(item.ref(), item.first()))));
+        return unitOfWork.inOwnDatabase(session -> item(session, named)
+                .map(item -> new CodeChecks(
+                        item,
+                        new Histories(session).of(item.ref(), item.first(), unitOfWork.now()),
+                        CaseFacts.checksOf(session, item.ref(), item.first()),
+                        new Alerts(session).ofItem(item.ref(), item.first()))));
     }
 
     private Optional<ItemNumbers> item(Session session, String named) {
         return LabelText.code(named)
                 .flatMap(code -> codeLookup.locate(session, unitOfWork.user().organisation(), code))
                 .map(issued -> new ItemNumbers(issued.ref(), issued.index(), issued.index()))
-                .or(() -> ItemNumbers.read(named).filter(ItemNumbers::isOne)
-                        .filter(item -> Sql.of("SELECT COUNT(*) FROM code_batch WHERE ref = ? AND count > ?", item.ref(), item.first()).number(session) > 0));
+                .or(() -> ItemNumbers.read(named)
+                        .filter(ItemNumbers::isOne)
+                        .filter(item -> Sql.of(
+                                                "SELECT COUNT(*) FROM code_batch WHERE ref = ? AND count > ?",
+                                                item.ref(),
+                                                item.first())
+                                        .number(session)
+                                > 0));
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.channel.alert.Finding;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.report.ReportKind;
 import java.util.List;
 import java.util.Locale;
-import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.channel.alert.Strength;
 
 /**
  * The reports of one kind about one partner's items of a product.
@@ -21,11 +21,14 @@ record ReportTally(ReportKind kind, int reports, int items, int days) {
         if (items >= STRONG_ITEMS && days >= STRONG_DAYS) {
             return Strength.STRONG;
         }
-        return reports > 1 || kind == ReportKind.COPIED || kind == ReportKind.UNAUTHORISED_SELLER ? Strength.MEDIUM : Strength.WEAK;
+        return reports > 1 || kind == ReportKind.COPIED || kind == ReportKind.UNAUTHORISED_SELLER
+                ? Strength.MEDIUM
+                : Strength.WEAK;
     }
 
-    List<Finding.Reason> reasons() {
-        Finding.Reason what = new Finding.Reason("report-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), "");
-        return days > 1 ? List.of(what, new Finding.Reason("report-days", days)) : List.of(what);
+    List<AlertFinding.Reason> reasons() {
+        AlertFinding.Reason what = new AlertFinding.Reason(
+                "report-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), "");
+        return days > 1 ? List.of(what, new AlertFinding.Reason("report-days", days)) : List.of(what);
     }
 }

@@ -1,24 +1,24 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.StoredReports;
 import com.jitrace.app.goods.media.CleanPhoto;
-import java.util.Comparator;
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.organisation.account.Role;
-import org.hibernate.Session;
 import java.util.Set;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.consumer.report.StoredReports;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import org.hibernate.Session;
 
 /** Assigns cases, and adds notes, photos and consumers' reports to them. A decided case still takes all but an assignment. */
 @ApplicationScoped
@@ -42,12 +42,15 @@ public class WorkingOnCases {
     public List<SignedIn> colleagues() {
         return accounts.having(unitOfWork.user().organisation(), Set.of(Role.BRAND_ADMIN, Role.BRAND_USER)).stream()
                 .flatMap(account -> accounts.byId(account).stream())
-                .sorted(Comparator.comparing(SignedIn::displayName)).toList();
+                .sorted(Comparator.comparing(SignedIn::displayName))
+                .toList();
     }
 
     /** @param account a colleague, who is notified; or "" for nobody */
     public CaseOutcome assign(long id, String account) {
-        Optional<SignedIn> colleague = colleagues().stream().filter(one -> one.accountId().equals(account)).findFirst();
+        Optional<SignedIn> colleague = colleagues().stream()
+                .filter(one -> one.accountId().equals(account))
+                .findFirst();
         if (colleague.isEmpty() && !account.isEmpty()) {
             return CaseOutcome.NO_COLLEAGUE;
         }
@@ -56,7 +59,12 @@ public class WorkingOnCases {
                 return CaseOutcome.ALREADY_DECIDED;
             } else if (!alert.assignee().equals(account)) {
                 new Alerts(session).assign(id, account, unitOfWork.now());
-                long entry = add(session, id, colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED, colleague.map(SignedIn::displayName).orElse(""), "");
+                long entry = add(
+                        session,
+                        id,
+                        colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
+                        colleague.map(SignedIn::displayName).orElse(""),
+                        "");
                 if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
                     events.publish(session, new CaseAssigned(id, account, entry));
                 }
@@ -78,20 +86,28 @@ public class WorkingOnCases {
 
     /** Keeps only the pixels of an upload. The same photo is added once. Throws {@link com.jitrace.app.limit.Busy} when too many come at once. */
     public CaseOutcome addPhoto(long id, byte[] upload, String caption) {
-        Optional<CleanPhoto> photo = caption.length() > CAPTION_CHARACTERS_MAX ? Optional.empty() : CleanPhoto.of(upload);
+        Optional<CleanPhoto> photo =
+                caption.length() > CAPTION_CHARACTERS_MAX ? Optional.empty() : CleanPhoto.of(upload);
         if (photo.isEmpty()) {
             return CaseOutcome.NOT_A_PHOTO;
         }
         byte[] jpeg = photo.get().jpeg();
         String hash = Hash.over(jpeg).hex();
         return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
-            List<String> stored = Sql.of("SELECT hash FROM case_photo WHERE alert_id = ?", id).texts(session);
+            List<String> stored =
+                    Sql.of("SELECT hash FROM case_photo WHERE alert_id = ?", id).texts(session);
             if (stored.contains(hash)) {
                 return CaseOutcome.DONE;
             } else if (stored.size() >= PHOTOS_MAX) {
                 return CaseOutcome.TOO_MANY_PHOTOS;
             }
-            Sql.of("INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (?, ?, ?, ?)", id, hash, jpeg, unitOfWork.now()).execute(session);
+            Sql.of(
+                            "INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (?, ?, ?, ?)",
+                            id,
+                            hash,
+                            jpeg,
+                            unitOfWork.now())
+                    .execute(session);
             add(session, id, CaseStep.PHOTO, hash, caption);
             return CaseOutcome.DONE;
         }));
@@ -101,13 +117,17 @@ public class WorkingOnCases {
     public CaseOutcome attach(long id, String report) {
         String named = Sql.ascii(report.strip());
         return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
-            List<ProblemReport> found = new StoredReports(session).list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
+            List<ProblemReport> found =
+                    new StoredReports(session).list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
             if (found.isEmpty()) {
                 return CaseOutcome.NO_REPORT;
             }
             String reportId = found.getFirst().id();
-            if (Sql.of("SELECT COUNT(*) FROM case_report WHERE alert_id = ? AND report_id = ?", id, reportId).number(session) == 0) {
-                Sql.of("INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, FALSE)", id, reportId).execute(session);
+            if (Sql.of("SELECT COUNT(*) FROM case_report WHERE alert_id = ? AND report_id = ?", id, reportId)
+                            .number(session)
+                    == 0) {
+                Sql.of("INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, FALSE)", id, reportId)
+                        .execute(session);
                 add(session, id, CaseStep.REPORT, found.getFirst().reference(), "");
             }
             return CaseOutcome.DONE;
@@ -115,6 +135,7 @@ public class WorkingOnCases {
     }
 
     private long add(Session session, long id, CaseStep step, String subject, String words) {
-        return new CaseLog(session, id).add(new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
+        return new CaseLog(session, id)
+                .add(new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }
 }

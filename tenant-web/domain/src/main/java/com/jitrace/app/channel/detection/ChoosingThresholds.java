@@ -1,17 +1,17 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
-import jakarta.inject.Inject;
-import java.util.Locale;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.limit.Slots;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Locale;
 
 /** Lets a brand try thresholds on its own history and save them. They hold from each code's next check on. */
 @ApplicationScoped

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Finding;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.ownership.RegisteredFarAway;
@@ -39,28 +39,28 @@ class FarRegistrations implements Subscriber {
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        Finding finding = finding(event.as(RegisteredFarAway.class));
+        AlertFinding finding = finding(event.as(RegisteredFarAway.class));
         databases.of(organisation, session -> raising.raise(session, finding));
         return Result.DONE;
     }
 
     /** A traveller may have bought the item where it was recorded and named their home, so distance alone is not a strong sign. */
-    private static Finding finding(RegisteredFarAway far) {
-        List<Finding.Reason> reasons = new ArrayList<>();
+    private static AlertFinding finding(RegisteredFarAway far) {
+        List<AlertFinding.Reason> reasons = new ArrayList<>();
         if (far.missing()) {
-            reasons.add(new Finding.Reason("registered-missing", ""));
+            reasons.add(new AlertFinding.Reason("registered-missing", ""));
         }
         if (far.kilometres() > 0) {
-            reasons.add(new Finding.Reason("registered-recorded-in", far.recordedIn()));
-            reasons.add(new Finding.Reason("registered-kilometres", far.kilometres()));
+            reasons.add(new AlertFinding.Reason("registered-recorded-in", far.recordedIn()));
+            reasons.add(new AlertFinding.Reason("registered-kilometres", far.kilometres()));
         }
-        return new Finding(
+        return new AlertFinding(
                 AlertKind.FAR_REGISTRATION,
                 far.key(),
                 far.missing() ? Strength.STRONG : Strength.MEDIUM,
                 far.partner(),
-                new Finding.Goods(far.product(), far.lot(), far.batch(), far.item()),
-                new Finding.Extent(1, 1, List.of(far.place())),
+                new AlertFinding.Goods(far.product(), far.lot(), far.batch(), far.item()),
+                new AlertFinding.Extent(1, 1, List.of(far.place())),
                 reasons);
     }
 }

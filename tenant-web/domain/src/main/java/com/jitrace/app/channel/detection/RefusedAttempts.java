@@ -1,31 +1,31 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.custody.AttemptRefused;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
-import jakarta.inject.Inject;
-import com.jitrace.app.sync.readmodel.ItemState;
-import java.util.List;
-import java.util.Optional;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.channel.alert.RaisingAlerts;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.geo.Regions;
-import com.jitrace.app.sync.readmodel.Run;
-import org.hibernate.Session;
-import java.util.Set;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.event.StoredEvent;
-import java.util.stream.Stream;
-import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
-import com.jitrace.app.channel.alert.Finding;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Tells a brand that a partner has tried to receive or sell goods which the brand's record has with someone else. */
 @ApplicationScoped
@@ -40,7 +40,12 @@ class RefusedAttempts implements Subscriber {
     private final RaisingAlerts raising;
 
     @Inject
-    RefusedAttempts(Databases databases, Organisations organisations, ReadModel model, UnitLabels labels, RaisingAlerts raising) {
+    RefusedAttempts(
+            Databases databases,
+            Organisations organisations,
+            ReadModel model,
+            UnitLabels labels,
+            RaisingAlerts raising) {
         this.databases = databases;
         this.organisations = organisations;
         this.model = model;
@@ -66,7 +71,9 @@ class RefusedAttempts implements Subscriber {
                 databases.of(party.tenant(), session -> {
                     Pieces goods = ownGoods(session, attempt);
                     goods.stretches().forEach(some -> store(session, party.id(), attempt, some, event.happenedAt()));
-                    goods.refs().forEach(ref -> finding(session, party.id(), ref).ifPresent(finding -> raising.raise(session, finding)));
+                    goods.refs()
+                            .forEach(ref -> finding(session, party.id(), ref)
+                                    .ifPresent(finding -> raising.raise(session, finding)));
                     return true;
                 });
             }
@@ -82,7 +89,9 @@ class RefusedAttempts implements Subscriber {
                 .flatMap(label -> labels.unit(session, label).stream())
                 .flatMap(unit -> new Units(session).contents(unit).stream())
                 .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
-        return Pieces.of(Stream.concat(loose, packed).filter(some -> model.batch(session, some.ref()).isPresent()).toList());
+        return Pieces.of(Stream.concat(loose, packed)
+                .filter(some -> model.batch(session, some.ref()).isPresent())
+                .toList());
     }
 
     private void store(Session session, String party, AttemptRefused attempt, Pieces.Stretch some, long at) {
@@ -106,31 +115,43 @@ class RefusedAttempts implements Subscriber {
     private record Attempt(Pieces.Stretch items, String place, String holder) {}
 
     /** Goods that the record still has at the brand are a weak sign: mostly their shipment was recorded too late. */
-    private static Optional<Finding> finding(Session session, String party, String ref) {
+    private static Optional<AlertFinding> finding(Session session, String party, String ref) {
         List<Attempt> all = Sql.of(
                         "SELECT first_index, last_index, place, holder FROM refused_attempt WHERE party = ? AND ref = ? ORDER BY attempted_at DESC",
                         party,
                         ref)
-                .list(session, row -> new Attempt(new Pieces.Stretch(ref, new Run.Span(row.getInt(1), row.getInt(2))), row.getString(3), row.getString(4)));
+                .list(
+                        session,
+                        row -> new Attempt(
+                                new Pieces.Stretch(ref, new Run.Span(row.getInt(1), row.getInt(2))),
+                                row.getString(3),
+                                row.getString(4)));
         if (all.isEmpty()) {
             return Optional.empty();
         }
         BrandGoods names = new BrandGoods(session);
-        List<Finding.Reason> holders = all.stream()
+        List<AlertFinding.Reason> holders = all.stream()
                 .map(Attempt::holder)
                 .distinct()
                 .flatMap(holder -> names.partnerName(holder).stream())
                 .limit(NAMED_HOLDERS_MAX)
-                .map(name -> new Finding.Reason("held-by", name))
+                .map(name -> new AlertFinding.Reason("held-by", name))
                 .toList();
         int items = Pieces.of(all.stream().map(Attempt::items).toList()).count();
-        return Optional.of(new Finding(
+        return Optional.of(new AlertFinding(
                 AlertKind.REFUSED_ATTEMPT,
                 party + " " + ref,
                 holders.isEmpty() ? Strength.WEAK : items >= STRONG_FROM_ITEMS ? Strength.STRONG : Strength.MEDIUM,
                 party,
-                new Finding.Goods(names.product(ref).orElse(""), "", ref, -1),
-                new Finding.Extent(items, all.size(), all.stream().map(Attempt::place).filter(place -> !place.isEmpty()).distinct().toList()),
-                holders.isEmpty() ? List.of(new Finding.Reason("held-by-brand", "")) : holders));
+                new AlertFinding.Goods(names.product(ref).orElse(""), "", ref, -1),
+                new AlertFinding.Extent(
+                        items,
+                        all.size(),
+                        all.stream()
+                                .map(Attempt::place)
+                                .filter(place -> !place.isEmpty())
+                                .distinct()
+                                .toList()),
+                holders.isEmpty() ? List.of(new AlertFinding.Reason("held-by-brand", "")) : holders));
     }
 }

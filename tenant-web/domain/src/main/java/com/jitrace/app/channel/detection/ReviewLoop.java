@@ -1,13 +1,13 @@
 package com.jitrace.app.channel.detection;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.organisation.background.BackgroundWorker;
-import java.time.Duration;
-import jakarta.inject.Inject;
-import java.util.logging.Logger;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Looks for late shipments and faded alerts of each brand once a minute, until it is interrupted. */
 @ApplicationScoped
@@ -33,10 +33,12 @@ public class ReviewLoop implements BackgroundWorker {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 Thread.sleep(PAUSE);
-                attempt("the brands", () -> organisations.all().stream()
-                        .filter(organisation -> organisation.kind() == Organisation.Kind.BRAND)
-                        .map(Organisation::id)
-                        .forEach(brand -> attempt(brand.value(), () -> shipments.review(brand))));
+                attempt(
+                        "the brands",
+                        () -> organisations.all().stream()
+                                .filter(organisation -> organisation.kind() == Organisation.Kind.BRAND)
+                                .map(Organisation::id)
+                                .forEach(brand -> attempt(brand.value(), () -> shipments.review(brand))));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

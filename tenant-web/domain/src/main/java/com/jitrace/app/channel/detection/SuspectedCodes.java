@@ -1,30 +1,30 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.util.ArrayList;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Cause;
 import com.jitrace.app.consumer.scananalysis.CodeSuspected;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
-import jakarta.inject.Inject;
+import com.jitrace.app.consumer.scananalysis.Level;
+import com.jitrace.app.consumer.scananalysis.Score;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.channel.alert.RaisingAlerts;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.consumer.scananalysis.Score;
-import org.hibernate.Session;
 import java.util.Set;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.channel.alert.Finding;
+import org.hibernate.Session;
 
 /** Raises an alert for each code whose score has reached the brand's threshold, and keeps its figures current. */
 @ApplicationScoped
@@ -58,20 +58,23 @@ class SuspectedCodes implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         CodeSuspected code = event.as(CodeSuspected.class);
-        databases.of(organisation, session -> finding(session, code.batch(), code.item(), event.happenedAt())
-                .map(finding -> raising.raise(session, finding)));
+        databases.of(
+                organisation,
+                session -> finding(session, code.batch(), code.item(), event.happenedAt())
+                        .map(finding -> raising.raise(session, finding)));
         return Result.DONE;
     }
 
     /** Empty when the brand has marked the code since the event. */
-    private Optional<Finding> finding(Session session, String ref, int index, long time) {
+    private Optional<AlertFinding> finding(Session session, String ref, int index, long time) {
         History history = new Histories(session).of(ref, index, time);
         if (history.score().level() == Level.NONE || !history.mark().isWatched()) {
             return Optional.empty();
         }
         BrandGoods names = new BrandGoods(session);
         ItemState state = model.state(session, ref, index);
-        boolean sold = state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
+        boolean sold =
+                state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
         int checks = sold ? history.sinceSale().checks() : history.checks();
         List<String> places = Sql.of(
                         "SELECT region FROM item_check WHERE ref = ? AND item_index = ? AND region <> '' GROUP BY region"
@@ -79,14 +82,14 @@ class SuspectedCodes implements Subscriber {
                         ref,
                         index)
                 .texts(session);
-        return Optional.of(new Finding(
+        return Optional.of(new AlertFinding(
                 sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
                 // after a mark the score begins anew, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
                 strength(history.score(), checks, places),
                 names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
-                new Finding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
-                new Finding.Extent(1, checks, places),
+                new AlertFinding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
+                new AlertFinding.Extent(1, checks, places),
                 reasons(history.score())));
     }
 
@@ -97,18 +100,18 @@ class SuspectedCodes implements Subscriber {
         return checks >= MEDIUM_FROM_CHECKS || places.size() >= MEDIUM_FROM_REGIONS ? Strength.MEDIUM : Strength.WEAK;
     }
 
-    private static List<Finding.Reason> reasons(Score score) {
-        List<Finding.Reason> reasons = new ArrayList<>();
+    private static List<AlertFinding.Reason> reasons(Score score) {
+        List<AlertFinding.Reason> reasons = new ArrayList<>();
         for (Cause cause : Cause.values()) {
             long points = Math.round(score.points(cause));
             if (points > 0) {
-                reasons.add(new Finding.Reason(cause.id(), points));
+                reasons.add(new AlertFinding.Reason(cause.id(), points));
             }
         }
         if (score.crowdedDays() > 0) {
-            reasons.add(new Finding.Reason("crowded-days", score.crowdedDays()));
+            reasons.add(new AlertFinding.Reason("crowded-days", score.crowdedDays()));
         }
-        reasons.add(new Finding.Reason("level-" + score.level().name().toLowerCase(Locale.ROOT), ""));
+        reasons.add(new AlertFinding.Reason("level-" + score.level().name().toLowerCase(Locale.ROOT), ""));
         return reasons;
     }
 }

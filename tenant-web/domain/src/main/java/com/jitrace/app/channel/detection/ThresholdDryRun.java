@@ -1,16 +1,16 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.consumer.scananalysis.Level;
+import com.jitrace.app.consumer.scananalysis.LotSightings;
+import com.jitrace.app.consumer.scananalysis.ScoreReplay;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
-import com.jitrace.app.consumer.scananalysis.LotSightings;
 import java.util.Map;
 import java.util.PriorityQueue;
-import com.jitrace.app.consumer.scananalysis.ScoreReplay;
 import org.hibernate.Session;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
-import com.jitrace.app.consumer.scananalysis.Level;
 
 /**
  * What a brand's last twelve months would have raised under some thresholds.
@@ -22,7 +22,14 @@ import com.jitrace.app.consumer.scananalysis.Level;
  * @param highest the codes with the most points among the alerts
  */
 public record ThresholdDryRun(
-        long items, long checkedItems, long alerts, long amber, long red, long divertedLots, int suggestedPoints, List<ScoreReplay.Peak> highest) {
+        long items,
+        long checkedItems,
+        long alerts,
+        long amber,
+        long red,
+        long divertedLots,
+        int suggestedPoints,
+        List<ScoreReplay.Peak> highest) {
     public static final int HIGHEST_MAX = 20;
 
     private static final int DAYS = 365;
@@ -31,7 +38,9 @@ public record ThresholdDryRun(
     static ThresholdDryRun of(Session session, Thresholds thresholds, long today) {
         Peaks peaks = new Peaks();
         new ScoreReplay(session, thresholds).each(today - DAYS, peaks::add);
-        long items = Sql.of("SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')").number(session);
+        long items = Sql.of(
+                        "SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
+                .number(session);
         long lots = Sql.of(
                         "SELECT " + LotSightings.COLUMNS + " FROM item_sighting WHERE epoch_day >= ?"
                                 + " GROUP BY holder, product_id, lot, IF(lot = '', ref, '') HAVING MAX(concern = 'OUTSIDE')",
@@ -53,7 +62,8 @@ public record ThresholdDryRun(
 
     /** Sums peaks up in constant memory. */
     private static final class Peaks {
-        private static final Comparator<ScoreReplay.Peak> BY_POINTS = Comparator.comparingDouble(ScoreReplay.Peak::points);
+        private static final Comparator<ScoreReplay.Peak> BY_POINTS =
+                Comparator.comparingDouble(ScoreReplay.Peak::points);
 
         private final Map<Level, Long> byLevel = new EnumMap<>(Level.class);
         private final long[] byPoints = new long[Thresholds.RED_POINTS + 1];
@@ -71,7 +81,10 @@ public record ThresholdDryRun(
         }
 
         long from(Level level) {
-            return byLevel.entrySet().stream().filter(sum -> sum.getKey().compareTo(level) >= 0).mapToLong(Map.Entry::getValue).sum();
+            return byLevel.entrySet().stream()
+                    .filter(sum -> sum.getKey().compareTo(level) >= 0)
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
         }
 
         int pointsReachedByAtMost(long items) {

@@ -1,25 +1,25 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Clock;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.goods.delivery.DeliveryReportChanged;
 import com.jitrace.app.goods.delivery.DeliveryReportReceived;
-import java.time.Duration;
-import jakarta.inject.Inject;
-import java.util.List;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.hibernate.Session;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.channel.alert.Finding;
+import org.hibernate.Session;
 
 /** Keeps the alerts about goods that did not arrive, or are late, equal to the record: they begin and end with their cause. */
 @ApplicationScoped
@@ -68,19 +68,22 @@ public class WatchingShipments implements Subscriber {
     }
 
     /** Only a brand has batches, so a partner that sent goods gets no finding. */
-    private static List<Finding> missing(Session session) {
-        return Sql.of("SELECT d.receiver, d.ref, b.product_id, MIN(d.reported_at), SUM(d.last_index - d.first_index + 1), COUNT(*)"
-                        + " FROM delivery_report d JOIN code_batch b ON b.ref = d.ref WHERE d.ended = '' AND d.kind = 'MISSING' AND d.by_us"
-                        + " GROUP BY d.receiver, d.ref, b.product_id")
-                .list(session, row -> shipment(
-                        AlertKind.NOT_ARRIVED,
-                        row,
-                        row.getInt(5) >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
-                        new Finding.Reason("missing-parts", row.getInt(6))));
+    private static List<AlertFinding> missing(Session session) {
+        return Sql.of(
+                        "SELECT d.receiver, d.ref, b.product_id, MIN(d.reported_at), SUM(d.last_index - d.first_index + 1), COUNT(*)"
+                                + " FROM delivery_report d JOIN code_batch b ON b.ref = d.ref WHERE d.ended = '' AND d.kind = 'MISSING' AND d.by_us"
+                                + " GROUP BY d.receiver, d.ref, b.product_id")
+                .list(
+                        session,
+                        row -> shipment(
+                                AlertKind.NOT_ARRIVED,
+                                row,
+                                row.getInt(5) >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
+                                new AlertFinding.Reason("missing-parts", row.getInt(6))));
     }
 
     /** Goods that are reported missing have their own alert. */
-    private List<Finding> late(Session session) {
+    private List<AlertFinding> late(Session session) {
         long now = clock.millis();
         return Sql.of(
                         "SELECT h.addressee, h.ref, h.product_id, MIN(h.since), SUM(h.items), MIN(h.due) FROM rm_holding h"
@@ -88,22 +91,29 @@ public class WatchingShipments implements Subscriber {
                                 + " AND NOT EXISTS (SELECT 1 FROM delivery_report d WHERE d.ref = h.ref AND d.receiver = h.addressee"
                                 + " AND d.ended = '' AND d.kind = 'MISSING') GROUP BY h.addressee, h.ref, h.product_id",
                         now)
-                .list(session, row -> shipment(
-                        AlertKind.LATE_SHIPMENT,
-                        row,
-                        now - row.getLong(6) >= MEDIUM_WHEN_LATE_BY.toMillis() ? Strength.MEDIUM : Strength.WEAK,
-                        new Finding.Reason("days-under-way", Duration.ofMillis(now - row.getLong(4)).toDays())));
+                .list(
+                        session,
+                        row -> shipment(
+                                AlertKind.LATE_SHIPMENT,
+                                row,
+                                now - row.getLong(6) >= MEDIUM_WHEN_LATE_BY.toMillis()
+                                        ? Strength.MEDIUM
+                                        : Strength.WEAK,
+                                new AlertFinding.Reason(
+                                        "days-under-way",
+                                        Duration.ofMillis(now - row.getLong(4)).toDays())));
     }
 
     /** @param row receiver, batch, product, the time since when, items; the time tells a later shipment from one that was decided */
-    private static Finding shipment(AlertKind kind, ResultSet row, Strength strength, Finding.Reason reason) throws SQLException {
-        return new Finding(
+    private static AlertFinding shipment(AlertKind kind, ResultSet row, Strength strength, AlertFinding.Reason reason)
+            throws SQLException {
+        return new AlertFinding(
                 kind,
                 String.join(" ", row.getString(1), row.getString(2), row.getString(4)),
                 strength,
                 row.getString(1),
-                new Finding.Goods(row.getString(3), "", row.getString(2), -1),
-                new Finding.Extent(row.getInt(5), 1, List.of()),
+                new AlertFinding.Goods(row.getString(3), "", row.getString(2), -1),
+                new AlertFinding.Extent(row.getInt(5), 1, List.of()),
                 List.of(reason));
     }
 }

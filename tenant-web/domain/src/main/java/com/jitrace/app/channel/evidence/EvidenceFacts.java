@@ -2,9 +2,9 @@ package com.jitrace.app.channel.evidence;
 
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.text.ItemNumbers;
 import java.util.List;
-import com.jitrace.app.consumer.report.ReportFile;
 
 /**
  * The facts of a case that its PDF prints, read in one transaction.

@@ -1,25 +1,25 @@
 package com.jitrace.app.channel.evidence;
 
-import com.jitrace.app.pdf.About;
 import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseFile;
-import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casework.CaseStep;
-import java.time.Clock;
-import java.util.EnumSet;
-import com.jitrace.app.channel.casefacts.ItemLine;
-import java.util.List;
-import com.jitrace.app.text.Minute;
-import com.jitrace.app.pdf.Paper;
-import com.jitrace.app.pdf.Photo;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.geo.Regions;
 import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.pdf.About;
+import com.jitrace.app.pdf.Paper;
+import com.jitrace.app.pdf.Photo;
+import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.Texts;
+import java.time.Clock;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import com.jitrace.app.text.Texts;
 
 /** Writes the PDF of a case for a reader who does not know the product: what happened, the facts, what people said, and how much each is worth. */
 record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text) {
@@ -33,7 +33,8 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
 
     byte[] draw(List<Photo> photos, boolean withNotes, ItemProofs.Proofs proofs, Clock clock) {
         long now = clock.millis();
-        String kicker = text.say("evidence.kicker", brand, String.valueOf(file.alert().id()));
+        String kicker =
+                text.say("evidence.kicker", brand, String.valueOf(file.alert().id()));
         AlertWording wording = new AlertWording(file.alert(), text);
         try (Paper paper = Paper.begin(new About(kicker, text.language().locale(), now, brand), clock, PAGES_MAX)) {
             paper.title(kicker, wording.title());
@@ -70,26 +71,48 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             return;
         }
         List<ItemLine> lines = items.lines().stream().limit(LINES_MAX).toList();
-        paper.table(List.of(20, 21, 21, 19, 19), columns("items", "case", "pallet", "shipment", "places"), lines.stream()
-                .map(line -> List.of(line.items().in(text) + (line.holder().isEmpty() ? "" : " · " + text.say("case.held-by", line.holder())),
-                        line.caseNumber(), line.palletNumber(), line.shipment().in(text), line.placesIn(text))).toList());
+        paper.table(
+                List.of(20, 21, 21, 19, 19),
+                columns("items", "case", "pallet", "shipment", "places"),
+                lines.stream()
+                        .map(line -> List.of(
+                                line.items().in(text)
+                                        + (line.holder().isEmpty()
+                                                ? ""
+                                                : " · " + text.say("case.held-by", line.holder())),
+                                line.caseNumber(),
+                                line.palletNumber(),
+                                line.shipment().in(text),
+                                line.placesIn(text)))
+                        .toList());
         if (items.cut() || lines.size() < items.lines().size()) {
-            paper.note(text.say("evidence.items-cut", lines.stream().mapToInt(ItemLine::count).sum()));
+            paper.note(text.say(
+                    "evidence.items-cut",
+                    lines.stream().mapToInt(ItemLine::count).sum()));
         }
     }
 
     private void way(Paper paper) {
         if (!file.way().isEmpty()) {
             paper.heading(text.say("case.way"));
-            file.way().reversed().forEach(step -> paper.fact(Minute.of(step.at()), text.say("act." + step.act()) + " · " + step.in(text)));
+            file.way()
+                    .reversed()
+                    .forEach(step ->
+                            paper.fact(Minute.of(step.at()), text.say("act." + step.act()) + " · " + step.in(text)));
         }
     }
 
     private void checks(Paper paper) {
         if (!facts.checks().isEmpty()) {
             paper.heading(text.say("evidence.checks"));
-            paper.table(List.of(20, 60, 20), columns("day", "place", "checks"), facts.checks().stream().limit(CHECK_ROWS_MAX)
-                    .map(day -> List.of(day.day().toString(), day.place().in(text), text.number(day.checks()))).toList());
+            paper.table(
+                    List.of(20, 60, 20),
+                    columns("day", "place", "checks"),
+                    facts.checks().stream()
+                            .limit(CHECK_ROWS_MAX)
+                            .map(day ->
+                                    List.of(day.day().toString(), day.place().in(text), text.number(day.checks())))
+                            .toList());
             cut(paper, facts.checks().size(), CHECK_ROWS_MAX);
         }
     }
@@ -99,7 +122,9 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             paper.heading(text.say("case.photos"));
         }
         for (int first = 0; first < photos.size(); first += PHOTOS_IN_A_ROW) {
-            paper.photos(first == 0 ? text.say("evidence.photos-how") : "", photos.subList(first, Math.min(photos.size(), first + PHOTOS_IN_A_ROW)));
+            paper.photos(
+                    first == 0 ? text.say("evidence.photos-how") : "",
+                    photos.subList(first, Math.min(photos.size(), first + PHOTOS_IN_A_ROW)));
         }
     }
 
@@ -110,7 +135,9 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         for (ReportFile one : facts.reports()) {
             ProblemReport report = one.report();
             ReportWords words = report.words();
-            paper.fact(Minute.of(report.reportedAt()), text.say("reports.one", report.reference()) + " · " + text.say("report.kind." + words.kind()));
+            paper.fact(
+                    Minute.of(report.reportedAt()),
+                    text.say("reports.one", report.reference()) + " · " + text.say("report.kind." + words.kind()));
             fact(paper, "fact.code", report.subject().serial());
             fact(paper, "paper.shop", words.shop());
             fact(paper, "paper.where", Regions.withCity(words.city(), words.region(), text.language()));
@@ -118,7 +145,12 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
                 paper.quote(words.details());
             }
             if (!one.photos().isEmpty()) {
-                paper.photos(text.say("paper.photos-how"), one.photos().stream().map(photo -> new Photo(photo.content(), "", text.say("reports.one", report.reference()))).toList());
+                paper.photos(
+                        text.say("paper.photos-how"),
+                        one.photos().stream()
+                                .map(photo ->
+                                        new Photo(photo.content(), "", text.say("reports.one", report.reference())))
+                                .toList());
             }
             paper.gap();
         }
@@ -126,7 +158,9 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
 
     private void statements(Paper paper, boolean withNotes) {
         Set<CaseStep> printed = EnumSet.of(CaseStep.ASKED, CaseStep.ANSWERED, CaseStep.DECIDED);
-        List<CaseEntry> entries = file.entries().stream().filter(entry -> printed.contains(entry.step()) || (withNotes && entry.step() == CaseStep.NOTE)).toList();
+        List<CaseEntry> entries = file.entries().stream()
+                .filter(entry -> printed.contains(entry.step()) || (withNotes && entry.step() == CaseStep.NOTE))
+                .toList();
         if (!entries.isEmpty()) {
             paper.heading(text.say("evidence.statements"));
             cut(paper, entries.size(), ENTRIES_MAX);
@@ -139,13 +173,15 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
 
     private void worth(Paper paper) {
         paper.heading(text.say("evidence.worth"));
-        Stream.of("proved", "counted", "said").forEach(part -> fact(paper, "evidence." + part, text.say("evidence." + part + "-how")));
+        Stream.of("proved", "counted", "said")
+                .forEach(part -> fact(paper, "evidence." + part, text.say("evidence." + part + "-how")));
     }
 
     private void proofs(Paper paper, ItemProofs.Proofs proofs) {
         paper.heading(text.say("evidence.proofs"));
         if (proofs.all().size() < facts.items().count()) {
-            paper.paragraph(text.say("evidence.proofs-cut", proofs.all().size(), facts.items().count(), MakingEvidence.PROOFS_MAX));
+            paper.paragraph(text.say(
+                    "evidence.proofs-cut", proofs.all().size(), facts.items().count(), MakingEvidence.PROOFS_MAX));
         }
         if (proofs.all().isEmpty()) {
             paper.note(text.say("evidence.proofs-none"));
@@ -153,10 +189,17 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         }
         proofs.all().forEach(proof -> paper.attach(proof.file()));
         paper.paragraph(text.say("evidence.proofs-how"));
-        paper.table(List.of(22, 28, 32, 18), columns("items", "file", "code", "result"),
-                proofs.all().stream().map(proof -> List.of(proof.item().in(text), proof.file().name(), proof.code(), proof.state())).toList());
+        paper.table(
+                List.of(22, 28, 32, 18),
+                columns("items", "file", "code", "result"),
+                proofs.all().stream()
+                        .map(proof ->
+                                List.of(proof.item().in(text), proof.file().name(), proof.code(), proof.state()))
+                        .toList());
         paper.exact(text.say("paper.verifier"), proofs.verifier());
-        paper.exact(text.say("paper.command"), "node jitrace-verifier.mjs " + proofs.all().getFirst().file().name() + " " + proofs.chainId());
+        paper.exact(
+                text.say("paper.command"),
+                "node jitrace-verifier.mjs " + proofs.all().getFirst().file().name() + " " + proofs.chainId());
     }
 
     private void cut(Paper paper, int rows, int rowsMax) {

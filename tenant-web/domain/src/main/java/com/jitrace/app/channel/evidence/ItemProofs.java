@@ -1,18 +1,18 @@
 package com.jitrace.app.channel.evidence;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.pdf.Attachment;
-import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
+import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeLookup;
-import jakarta.inject.Inject;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.pdf.Attachment;
 import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import com.jitrace.app.consumer.verification.Proving;
-import com.jitrace.app.text.Texts;
 
 /** Makes the files with which the verifier checks the present record of some items. */
 @ApplicationScoped
@@ -39,15 +39,21 @@ class ItemProofs {
     /** Leaves out an item whose proof is larger than a report's may be. */
     Proofs of(List<ItemNumbers> items, Texts text) {
         List<ItemProof> all = items.stream()
-                .flatMap(item -> codeLookup.locate(item.ref(), item.first()).map(issued -> proof(item, issued, text)).stream())
+                .flatMap(item ->
+                        codeLookup.locate(item.ref(), item.first()).map(issued -> proof(item, issued, text)).stream())
                 .filter(proof -> proof.file().content().length > 0)
                 .toList();
         return new Proofs(all, proving.chainId(), baseUrl.value() + "/static/verifier.js");
     }
 
     private ItemProof proof(ItemNumbers item, IssuedItem issued, Texts text) {
-        CapturingVerdicts.Fixed fixed = verdicts.fix(Optional.of(issued.gtin().value()), issued.code().value(), Optional.empty(), text.language());
+        CapturingVerdicts.Fixed fixed = verdicts.fix(
+                Optional.of(issued.gtin().value()), issued.code().value(), Optional.empty(), text.language());
         String name = "proof-" + item.ref().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";
-        return new ItemProof(item, issued.code().value(), fixed.seen(), new Attachment(name, "application/json", fixed.answered().bundle(), item.in(text)));
+        return new ItemProof(
+                item,
+                issued.code().value(),
+                fixed.seen(),
+                new Attachment(name, "application/json", fixed.answered().bundle(), item.in(text)));
     }
 }

@@ -1,29 +1,29 @@
 package com.jitrace.app.channel.evidence;
 
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.limit.Busy;
 import com.jitrace.app.channel.casefacts.CaseFacts;
 import com.jitrace.app.channel.casework.CaseFile;
-import java.time.Clock;
-import com.jitrace.app.organisation.account.CurrentUser;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.Language;
-import java.util.List;
-import com.jitrace.app.text.Minute;
-import java.util.Optional;
-import com.jitrace.app.pdf.Paper;
-import com.jitrace.app.pdf.Photo;
 import com.jitrace.app.channel.casework.ReadingCases;
 import com.jitrace.app.consumer.report.ReportFile;
+import com.jitrace.app.consumer.report.StoredReports;
+import com.jitrace.app.limit.Busy;
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.consumer.report.StoredReports;
-import com.jitrace.app.text.Texts;
+import com.jitrace.app.pdf.Paper;
+import com.jitrace.app.pdf.Photo;
 import com.jitrace.app.pdf.TooSlow;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 
 /** Creates the files of a case; each is entered in the security log. They are empty for an alert that does not exist. */
 @ApplicationScoped
@@ -67,20 +67,36 @@ public class MakingEvidence {
     private byte[] draw(CaseFile file, EvidenceChoice choice) {
         long id = file.alert().id();
         Texts text = Texts.in(choice.language());
-        EvidenceFacts facts = cases.of(id, all -> new EvidenceFacts(all.items(), all.checks(), all.seenItems(PROOFS_MAX), reports(all, choice))).orElseThrow();
+        EvidenceFacts facts = cases.of(
+                        id,
+                        all -> new EvidenceFacts(
+                                all.items(), all.checks(), all.seenItems(PROOFS_MAX), reports(all, choice)))
+                .orElseThrow();
         List<Photo> photos = file.photos().stream()
                 .filter(entry -> choice.photos().contains(entry.subject()))
-                .flatMap(entry -> cases.one(id, entry.subject()).map(photo -> new Photo(photo.jpeg(), (Minute.of(entry.at()) + " " + entry.words()).strip(), entry.in(text))).stream())
+                .flatMap(entry -> cases
+                        .one(id, entry.subject())
+                        .map(photo -> new Photo(
+                                photo.jpeg(), (Minute.of(entry.at()) + " " + entry.words()).strip(), entry.in(text)))
+                        .stream())
                 .toList();
         try {
-            return new EvidencePdf(user.required().organisationName(), file, facts, text).draw(photos, choice.notes(), proofs.of(facts.seen(), text), clock);
+            return new EvidencePdf(user.required().organisationName(), file, facts, text)
+                    .draw(photos, choice.notes(), proofs.of(facts.seen(), text), clock);
         } catch (TooSlow slow) {
             throw new Busy(AT_ONCE_MAX, Paper.DRAWING_MILLIS_MAX);
         }
     }
 
     private static List<ReportFile> reports(CaseFacts facts, EvidenceChoice choice) {
-        Sql chosen = facts.reports().andIf(true, "r.id IN (?)", choice.reports().stream().map(Sql::ascii).toList());
-        return new StoredReports(facts.session()).list(chosen, 0, EvidenceChoice.REPORTS_MAX).stream().map(report -> ReportFile.of(facts.session(), report)).toList();
+        Sql chosen = facts.reports()
+                .andIf(
+                        true,
+                        "r.id IN (?)",
+                        choice.reports().stream().map(Sql::ascii).toList());
+        return new StoredReports(facts.session())
+                .list(chosen, 0, EvidenceChoice.REPORTS_MAX).stream()
+                        .map(report -> ReportFile.of(facts.session(), report))
+                        .toList();
     }
 }

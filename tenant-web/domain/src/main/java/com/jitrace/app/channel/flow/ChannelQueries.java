@@ -1,15 +1,15 @@
 package com.jitrace.app.channel.flow;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import com.jitrace.app.consumer.scananalysis.Concern;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.stream.LongStream;
-import java.util.Map;
-import org.hibernate.Session;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /**
  * The sums for one filter, in the caller's transaction on a brand's database. The statements name their indexes, because the database otherwise
@@ -27,8 +27,11 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
         return Stream.concat(checks.keySet().stream(), outside.keySet().stream())
                 .distinct()
                 .map(place -> new PlaceSum(
-                        place, checks.getOrDefault(place, CheckCounts.NONE), outside.getOrDefault(place, OutsideItems.NONE)))
-                .sorted(Comparator.comparingLong((PlaceSum sum) -> -sum.checks().all()).thenComparing(PlaceSum::place))
+                        place,
+                        checks.getOrDefault(place, CheckCounts.NONE),
+                        outside.getOrDefault(place, OutsideItems.NONE)))
+                .sorted(Comparator.comparingLong((PlaceSum sum) -> -sum.checks().all())
+                        .thenComparing(PlaceSum::place))
                 .toList();
     }
 
@@ -74,7 +77,9 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                         names.getOrDefault(sum.getKey(), sum.getKey()),
                         sum.getValue(),
                         placed.getOrDefault(sum.getKey(), 0L),
-                        places.getOrDefault(sum.getKey(), List.of()).stream().limit(TOP_PLACES_MAX).toList(),
+                        places.getOrDefault(sum.getKey(), List.of()).stream()
+                                .limit(TOP_PLACES_MAX)
+                                .toList(),
                         alerts.getOrDefault(sum.getKey(), 0L)))
                 .toList();
     }
@@ -100,7 +105,8 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
     private Map<String, OutsideItems> outside(String key) {
         return byKey(
                 Sql.of(
-                        "SELECT " + key + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
+                        "SELECT " + key
+                                + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
                                 + " FROM item_sighting FORCE INDEX (item_sighting_concern) WHERE concern = ? AND ? GROUP BY 1",
                         Concern.OUTSIDE.name(),
                         ofFilter()),
@@ -129,7 +135,8 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
 
     private static Stream<Map.Entry<String, OutsideItems>> mostFirst(Map<String, OutsideItems> sums) {
         return sums.entrySet().stream()
-                .sorted(Comparator.comparingLong((Map.Entry<String, OutsideItems> sum) -> -sum.getValue().items())
+                .sorted(Comparator.comparingLong((Map.Entry<String, OutsideItems> sum) ->
+                                -sum.getValue().items())
                         .thenComparing(Map.Entry::getKey));
     }
 }

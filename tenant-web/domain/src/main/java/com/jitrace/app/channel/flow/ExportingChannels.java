@@ -1,17 +1,17 @@
 package com.jitrace.app.channel.flow;
 
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.util.stream.Collectors;
-import com.jitrace.app.table.CsvLine;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.Language;
-import java.util.List;
-import java.util.stream.LongStream;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import java.util.stream.Stream;
+import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Writes a table of the page Channels as CSV. The tables are sums that the page reads whole, so this is no job. */
 @ApplicationScoped
@@ -30,7 +30,9 @@ public class ExportingChannels {
     public String csv(ChannelTable table, ChannelFilter filter, Language language) {
         Texts texts = Texts.in(language);
         Stream<String> header = Stream.of(columns(table).split(" ")).map(column -> texts.say("flows.column." + column));
-        return BYTE_ORDER_MARK + CsvLine.of(header.toList()) + String.join("", lines(table, filter, texts).toList());
+        return BYTE_ORDER_MARK
+                + CsvLine.of(header.toList())
+                + String.join("", lines(table, filter, texts).toList());
     }
 
     private static String columns(ChannelTable table) {
@@ -64,10 +66,13 @@ public class ExportingChannels {
                                 rank.outside().guessed(),
                                 rank.placedItems(),
                                 rank.percent(),
-                                rank.topPlaces().stream().map(code -> place(code, texts)).collect(Collectors.joining("; ")),
+                                rank.topPlaces().stream()
+                                        .map(code -> place(code, texts))
+                                        .collect(Collectors.joining("; ")),
                                 rank.openAlerts()));
             case DAYS ->
-                channels.days(filter).stream().map(sum -> line(List.of(sum.day().toString()), sum.checks(), sum.outside()));
+                channels.days(filter).stream()
+                        .map(sum -> line(List.of(sum.day().toString()), sum.checks(), sum.outside()));
         };
     }
 
@@ -76,7 +81,8 @@ public class ExportingChannels {
     }
 
     private static String line(List<String> names, CheckCounts checks, OutsideItems outside) {
-        Stream<String> numbers = LongStream.of(checks.all(), checks.named(), checks.guessed(), outside.items(), outside.guessed())
+        Stream<String> numbers = LongStream.of(
+                        checks.all(), checks.named(), checks.guessed(), outside.items(), outside.guessed())
                 .mapToObj(Long::toString);
         return CsvLine.of(Stream.concat(names.stream(), numbers).toList());
     }

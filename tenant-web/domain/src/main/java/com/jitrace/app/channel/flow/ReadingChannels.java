@@ -1,17 +1,17 @@
 package com.jitrace.app.channel.flow;
 
 import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Clock;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import java.util.function.Function;
-import jakarta.inject.Inject;
-import java.util.List;
 import com.jitrace.app.organisation.account.Role;
-import org.hibernate.Session;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.hibernate.Session;
 
 /** Reads where the signed-in brand's goods are checked. The sums are in the brand's own database, so no partner can reach them. */
 @ApplicationScoped
@@ -66,8 +66,18 @@ public class ReadingChannels {
         return databases.of(
                 user.required().organisation(),
                 session -> new Choices(
-                        subjects(session, "product", "id", "SELECT DISTINCT product_id FROM check_day", filter.product()),
-                        subjects(session, "partner", "party_id", "SELECT DISTINCT holder FROM item_sighting", filter.partner()),
+                        subjects(
+                                session,
+                                "product",
+                                "id",
+                                "SELECT DISTINCT product_id FROM check_day",
+                                filter.product()),
+                        subjects(
+                                session,
+                                "partner",
+                                "party_id",
+                                "SELECT DISTINCT holder FROM item_sighting",
+                                filter.partner()),
                         Sql.of("SELECT DISTINCT place FROM check_day").texts(session).stream()
                                 .filter(place -> !place.isEmpty())
                                 .map(place -> place.substring(0, 2))

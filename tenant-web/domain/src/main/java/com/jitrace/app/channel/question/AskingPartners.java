@@ -1,29 +1,29 @@
 package com.jitrace.app.channel.question;
 
-import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casefacts.CaseFacts;
 import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseLog;
 import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import jakarta.inject.Inject;
-import com.jitrace.app.channel.casefacts.ItemLine;
-import java.util.List;
-import java.util.Optional;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.account.Role;
-import org.hibernate.Session;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
 
 /** Lets a brand ask the partner that an alert names, one question at a time. */
 @ApplicationScoped
@@ -60,21 +60,38 @@ public class AskingPartners {
         return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
             if (!alert.finding().partner().equals(party)) {
                 return CaseOutcome.NOBODY_TO_ASK;
-            } else if (Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id).number(session) > 0) {
+            } else if (Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id)
+                            .number(session)
+                    > 0) {
                 return CaseOutcome.QUESTION_PENDING;
             }
-            BrandQuestion question = new BrandQuestion(unitOfWork.newId(), party, who.organisationName(),
-                    withItems ? goods(session, alert) : BrandQuestion.AskedGoods.NONE, words.strip(), unitOfWork.now(), "", 0);
+            BrandQuestion question = new BrandQuestion(
+                    unitOfWork.newId(),
+                    party,
+                    who.organisationName(),
+                    withItems ? goods(session, alert) : BrandQuestion.AskedGoods.NONE,
+                    words.strip(),
+                    unitOfWork.now(),
+                    "",
+                    0);
             new StoredQuestions(session).add(question, id, who.accountId());
-            new CaseLog(session, id).add(new CaseEntry(CaseStep.ASKED, who.displayName(), alert.partnerName(), words, question.askedAt()));
+            new CaseLog(session, id)
+                    .add(new CaseEntry(
+                            CaseStep.ASKED, who.displayName(), alert.partnerName(), words, question.askedAt()));
             events.publish(session, new PartnerAsked(question.id(), id));
             return CaseOutcome.DONE;
         }));
     }
 
     private boolean canAnswer(Alert alert) {
-        return !alert.partnerName().isEmpty() && organisations.partyById(alert.finding().partner()).map(Party::organisation)
-                .filter(partner -> !organisations.hasEnded(partner) && !accounts.having(partner, CopyingQuestions.ANSWERING).isEmpty()).isPresent();
+        return !alert.partnerName().isEmpty()
+                && organisations
+                        .partyById(alert.finding().partner())
+                        .map(Party::organisation)
+                        .filter(partner -> !organisations.hasEnded(partner)
+                                && !accounts.having(partner, CopyingQuestions.ANSWERING)
+                                        .isEmpty())
+                        .isPresent();
     }
 
     /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
@@ -83,8 +100,13 @@ public class AskingPartners {
         boolean scanned = alert.finding().kind() == AlertKind.REFUSED_ATTEMPT;
         List<ItemLine> lines = items.lines().stream()
                 .filter(line -> scanned || line.holder().isEmpty())
-                .map(line -> scanned ? new ItemLine(line.items(), "", "", ItemLine.Shipment.NONE, line.places(), "") : line)
+                .map(line ->
+                        scanned ? new ItemLine(line.items(), "", "", ItemLine.Shipment.NONE, line.places(), "") : line)
                 .toList();
-        return new BrandQuestion.AskedGoods(alert.productName(), alert.finding().goods().lot(), lines.stream().mapToInt(ItemLine::count).sum(), lines.stream().limit(LINES_MAX).toList());
+        return new BrandQuestion.AskedGoods(
+                alert.productName(),
+                alert.finding().goods().lot(),
+                lines.stream().mapToInt(ItemLine::count).sum(),
+                lines.stream().limit(LINES_MAX).toList());
     }
 }

@@ -9,7 +9,15 @@ import java.util.List;
  * @param party as which the partner works for that brand
  * @param answeredAt 0 while it is open
  */
-public record BrandQuestion(String id, String party, String brand, AskedGoods goods, String words, long askedAt, String answer, long answeredAt) {
+public record BrandQuestion(
+        String id,
+        String party,
+        String brand,
+        AskedGoods goods,
+        String words,
+        long askedAt,
+        String answer,
+        long answeredAt) {
     /**
      * What the question is about; "" and nothing when the brand sent only its words.
      *

@@ -1,22 +1,22 @@
 package com.jitrace.app.channel.question;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseLog;
 import com.jitrace.app.channel.casework.CaseStep;
-import com.jitrace.app.organisation.tenancy.Databases;
-import jakarta.inject.Inject;
-import java.util.List;
-import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifying;
-import java.util.Optional;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.account.Role;
-import java.util.Set;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Copies a question to the partner's database and its answer to the brand's, and notifies the people there. An organisation that has ended gets nothing. */
 @ApplicationScoped
@@ -50,9 +50,14 @@ class CopyingQuestions implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         boolean asked = event.type().equals(PartnerAsked.TYPE);
-        String id = asked ? event.as(PartnerAsked.class).question() : event.as(BrandAnswered.class).question();
-        BrandQuestion question = databases.of(organisation, session -> new StoredQuestions(session).find(id)).orElseThrow();
-        Optional<OrganisationId> other = organisations.partyById(question.party())
+        String id = asked
+                ? event.as(PartnerAsked.class).question()
+                : event.as(BrandAnswered.class).question();
+        BrandQuestion question = databases
+                .of(organisation, session -> new StoredQuestions(session).find(id))
+                .orElseThrow();
+        Optional<OrganisationId> other = organisations
+                .partyById(question.party())
                 .filter(party -> organisation.equals(asked ? party.tenant() : party.organisation()))
                 .map(party -> asked ? party.organisation() : party.tenant())
                 .filter(receiver -> !organisations.hasEnded(receiver));
@@ -72,21 +77,41 @@ class CopyingQuestions implements Subscriber {
             }
             return true;
         });
-        notifying.roles(partner, ANSWERING, event, new NewNotification("case.asked", question.brand(), "/console/questions.xhtml"));
+        notifying.roles(
+                partner,
+                ANSWERING,
+                event,
+                new NewNotification("case.asked", question.brand(), "/console/questions.xhtml"));
     }
 
     private void bringBack(OrganisationId brand, BrandQuestion question, StoredEvent event) {
-        databases.of(brand, session -> {
-            List<Asker> askers = Sql.of("SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee), p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
-                    + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?", question.id(), question.party())
-                    .list(session, row -> new Asker(row.getLong(1), row.getString(2), row.getString(3)));
-            for (Asker asker : askers) {
-                if (new StoredQuestions(session).answer(question.id(), question.answer(), question.answeredAt())) {
-                    new CaseLog(session, asker.alert()).add(new CaseEntry(CaseStep.ANSWERED, asker.partner(), "", question.answer(), question.answeredAt()));
-                }
-            }
-            return askers;
-        }).forEach(asker -> notifying.accounts(brand, List.of(asker.account()), event,
-                new NewNotification("case.answered", asker.partner(), "/console/case.xhtml?id=" + asker.alert())));
+        databases
+                .of(brand, session -> {
+                    List<Asker> askers = Sql.of(
+                                    "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee), p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
+                                            + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",
+                                    question.id(),
+                                    question.party())
+                            .list(session, row -> new Asker(row.getLong(1), row.getString(2), row.getString(3)));
+                    for (Asker asker : askers) {
+                        if (new StoredQuestions(session)
+                                .answer(question.id(), question.answer(), question.answeredAt())) {
+                            new CaseLog(session, asker.alert())
+                                    .add(new CaseEntry(
+                                            CaseStep.ANSWERED,
+                                            asker.partner(),
+                                            "",
+                                            question.answer(),
+                                            question.answeredAt()));
+                        }
+                    }
+                    return askers;
+                })
+                .forEach(asker -> notifying.accounts(
+                        brand,
+                        List.of(asker.account()),
+                        event,
+                        new NewNotification(
+                                "case.answered", asker.partner(), "/console/case.xhtml?id=" + asker.alert())));
     }
 }

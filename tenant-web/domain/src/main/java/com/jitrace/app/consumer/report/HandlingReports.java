@@ -1,12 +1,10 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.insight.stock.ListPage;
-import java.util.OptionalInt;
-
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,6 +12,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.hibernate.Session;
 
 /** Lets users of a brand, or operators, read and answer the reports that their organisation received. */
@@ -47,19 +46,24 @@ public class HandlingReports {
     /** Those that fit a filter, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public List<ProblemReport> all(ReportFilter filter, int offset) {
-        return databases.of(user.required().organisation(), session -> new StoredReports(session).list(filter.condition(), offset, ROWS_MAX));
+        return databases.of(
+                user.required().organisation(),
+                session -> new StoredReports(session).list(filter.condition(), offset, ROWS_MAX));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public ListPage<ProblemReport> page(ReportFilter filter, int number) {
-        return databases.of(user.required().organisation(), session -> new StoredReports(session).page(filter.condition(), number));
+        return databases.of(
+                user.required().organisation(), session -> new StoredReports(session).page(filter.condition(), number));
     }
 
     /** The ids of the reports that fit a filter, are not closed, and had come by this time in milliseconds since 1970. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
     public List<String> unclosed(ReportFilter filter, long until) {
-        return databases.of(user.required().organisation(), session -> new StoredReports(session)
-                .unclosed(filter.condition().andIf(true, "r.reported_at <= ?", until), CLOSED_REPORTS_MAX));
+        return databases.of(
+                user.required().organisation(),
+                session -> new StoredReports(session)
+                        .unclosed(filter.condition().andIf(true, "r.reported_at <= ?", until), CLOSED_REPORTS_MAX));
     }
 
     /**
@@ -74,11 +78,18 @@ public class HandlingReports {
             return OptionalInt.empty();
         }
         return OptionalInt.of(databases.of(user.required().organisation(), session -> {
-            List<String> open = Sql.of("SELECT id FROM problem_report WHERE id IN (?) AND status <> 'CLOSED' FOR UPDATE",
-                    ids.stream().map(Sql::ascii).toList()).texts(session);
+            List<String> open = Sql.of(
+                            "SELECT id FROM problem_report WHERE id IN (?) AND status <> 'CLOSED' FOR UPDATE",
+                            ids.stream().map(Sql::ascii).toList())
+                    .texts(session);
             if (!open.isEmpty()) {
                 long now = clock.millis();
-                Sql.of("UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)", tidy, now, open).execute(session);
+                Sql.of(
+                                "UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)",
+                                tidy,
+                                now,
+                                open)
+                        .execute(session);
                 events.publish(session, new ReportsClosed(open.getFirst(), open.size(), now));
             }
             return open.size();

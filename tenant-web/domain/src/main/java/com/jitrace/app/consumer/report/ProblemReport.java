@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.report;
 
 import com.jitrace.app.goods.code.IssuedItem;
-
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

@@ -19,9 +19,12 @@ public record ReportFilter(String status, String kind, String productId, String 
                 .andIf(!status.isEmpty(), "r.status = ?", Sql.ascii(status))
                 .andIf(!kind.isEmpty(), "r.kind = ?", Sql.ascii(kind))
                 .andIf(!productId.isEmpty(), "r.product_id = ?", Sql.ascii(productId))
-                .andIf(!text.isEmpty(),
+                .andIf(
+                        !text.isEmpty(),
                         "r.reference = ? OR CONCAT_WS(' ', r.serial, r.details, r.shop, r.city) LIKE ?"
                                 + " OR r.product_id IN (SELECT id FROM product WHERE name LIKE ?)",
-                        Sql.ascii(text), words, words);
+                        Sql.ascii(text),
+                        words,
+                        words);
     }
 }

@@ -1,21 +1,18 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.CleanPhoto;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -120,7 +117,8 @@ public class Reporting {
         session.persist(new ReportAnswer(report.id(), answered));
         photos.forEach(photo -> session.persist(
                 new ReportPhoto(report.id(), Hash.over(photo.jpeg()).hex(), photo.jpeg())));
-        events.publish(session, new ReportReceived(report.id(), report.words().kind().name()));
+        events.publish(
+                session, new ReportReceived(report.id(), report.words().kind().name()));
         return true;
     }
 
@@ -160,9 +158,10 @@ public class Reporting {
 
     /** The organisation that has the report with this token, if any has. */
     private Optional<OrganisationId> keeper(ProblemReport.Subject subject, String token) {
-        return item(subject).map(IssuedItem::brand)
-                .filter(brand ->
-                        unitOfWork.inDatabaseOf(brand, session -> found(session, token).isPresent()))
+        return item(subject)
+                .map(IssuedItem::brand)
+                .filter(brand -> unitOfWork.inDatabaseOf(
+                        brand, session -> found(session, token).isPresent()))
                 .or(this::operators);
     }
 

@@ -39,7 +39,7 @@ public record Histories(Session session) {
     }
 
     /** Stores what the brand says about a code; the item's page follows at once. */
-    public void mark(String ref, int index, Mark mark, long now) {
+    public void mark(String ref, int index, CodeMark mark, long now) {
         store(ref, index, lock(ref, index).marked(mark, now));
     }
 
@@ -107,7 +107,7 @@ public record Histories(Session session) {
                 row.getString("first_month"),
                 new History.SinceSale(row.getLong("sale_leaf"), row.getInt("checks_since_sale")),
                 score,
-                Mark.valueOf(row.getString("mark")),
+                CodeMark.valueOf(row.getString("mark")),
                 row.getLong("marked_at"));
     }
 

@@ -16,10 +16,10 @@ public record History(
         String firstMonth,
         SinceSale sinceSale,
         Score score,
-        Mark mark,
+        CodeMark mark,
         long markedAt) {
     /** The history of an item without checks. */
-    public static final History NONE = new History(0, List.of(), "", new SinceSale(0, 0), Score.ZERO, Mark.NONE, 0);
+    public static final History NONE = new History(0, List.of(), "", new SinceSale(0, 0), Score.ZERO, CodeMark.NONE, 0);
 
     /** @param saleLeaf the log index of the sale that the checks followed; 0 = none, -1 = whichever sale is the present one */
     public record SinceSale(long saleLeaf, int checks) {}
@@ -57,8 +57,8 @@ public record History(
     }
 
     /** Any mark but COPIED lifts a warning, so the score begins anew. */
-    History marked(Mark newMark, long now) {
+    History marked(CodeMark newMark, long now) {
         return new History(
-                checks, regions, firstMonth, sinceSale, newMark == Mark.COPIED ? score : Score.ZERO, newMark, now);
+                checks, regions, firstMonth, sinceSale, newMark == CodeMark.COPIED ? score : Score.ZERO, newMark, now);
     }
 }

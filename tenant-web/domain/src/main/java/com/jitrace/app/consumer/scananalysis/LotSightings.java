@@ -38,13 +38,15 @@ public record LotSightings(int named, int namedOutside, int namedAbroad, int gue
     }
 
     private boolean reaches(int items, double margin, Thresholds thresholds) {
-        return items >= thresholds.divertedItems() && leastPercent(items, named, margin) >= thresholds.divertedPercent();
+        return items >= thresholds.divertedItems()
+                && leastPercent(items, named, margin) >= thresholds.divertedPercent();
     }
 
     /** Whether the guessed places point to one. */
     public boolean seemsDiverted(Thresholds thresholds) {
         return guessedOutside >= GUESSED_ITEMS_FACTOR * thresholds.divertedItems()
-                && leastPercent(guessedOutside, guessed, MARGIN_AT_HOME) >= Math.max(GUESSED_PERCENT_MIN, thresholds.divertedPercent());
+                && leastPercent(guessedOutside, guessed, MARGIN_AT_HOME)
+                        >= Math.max(GUESSED_PERCENT_MIN, thresholds.divertedPercent());
     }
 
     /** The lower end of Wilson's score interval, because a share of few items reaches any threshold by chance. */

@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.util.function.Consumer;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import org.hibernate.Session;
-import com.jitrace.app.organisation.tenancy.Sql;
 
 /** Scores a brand's stored days of checks anew under other thresholds, item by item, in the caller's transaction. */
 public record ScoreReplay(Session session, Thresholds thresholds) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.Mark;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
@@ -147,12 +147,12 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     /** The answer depends only on earlier checks and the brand's mark. It is the same for every consumer, and does not show the level ALERT. */
     private static Reason history(ItemFacts facts) {
-        Mark mark = facts.history().mark();
+        CodeMark mark = facts.history().mark();
         Score score = facts.history().score();
         String points = String.valueOf(Math.round(score.total()));
-        if (mark == Mark.COPIED) {
+        if (mark == CodeMark.COPIED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, COPIED, "");
-        } else if (mark == Mark.SHOWN_IN_PUBLIC) {
+        } else if (mark == CodeMark.SHOWN_IN_PUBLIC) {
             return new Reason(Question.HISTORY, Answer.NOT_CHECKED, SHOWN_IN_PUBLIC, "");
         } else if (score.level() == Level.RED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, WIDESPREAD, points);
@@ -162,7 +162,7 @@ record VerdictRules(State state, List<Reason> reasons) {
                     Answer.DIFFERS,
                     score.secondClaims() >= SEVERAL_CLAIMS ? SECOND_CLAIMS : REPEATED,
                     points);
-        } else if (mark == Mark.EXPLAINED) {
+        } else if (mark == CodeMark.EXPLAINED) {
             return new Reason(Question.HISTORY, Answer.FITS, "history.explained", "");
         }
         return facts.checksSinceSale() >= Verdict.Standing.MANY_CHECKS

@@ -1,22 +1,22 @@
 package com.jitrace.app.goods.custody;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import java.time.Clock;
-import java.util.Collection;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import com.jitrace.app.organisation.event.Events;
-import jakarta.inject.Inject;
-import java.util.List;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.sync.readmodel.Run;
-import java.util.Set;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Publishes attempts to receive or sell goods that the organisation does not have. Call it outside transactions. */
@@ -25,7 +25,8 @@ public class NotingAttempts {
     /** Ranges of items, and units; a longer list says nothing more. */
     private static final int NAMED_GOODS_MAX = 200;
 
-    private static final Set<BlockReason> ELSEWHERE = Set.of(BlockReason.NOT_HELD, BlockReason.NOT_SENT, BlockReason.SOLD);
+    private static final Set<BlockReason> ELSEWHERE =
+            Set.of(BlockReason.NOT_HELD, BlockReason.NOT_SENT, BlockReason.SOLD);
 
     private final Databases databases;
     private final Events events;
@@ -43,7 +44,11 @@ public class NotingAttempts {
         List<NamedGoods> goods = refusals.stream()
                 .flatMap(refusal -> refusal.code().equals("capture.unknown-unit")
                         ? Stream.of(NamedGoods.unit(refusal.subject()))
-                        : refusal.blocked().filter(blocked -> ELSEWHERE.contains(blocked.why())).map(BlockedGoods::goods).stream())
+                        : refusal
+                                .blocked()
+                                .filter(blocked -> ELSEWHERE.contains(blocked.why()))
+                                .map(BlockedGoods::goods)
+                                .stream())
                 .toList();
         note(
                 self,
@@ -63,9 +68,15 @@ public class NotingAttempts {
                 place,
                 items.stretches().stream()
                         .limit(NAMED_GOODS_MAX)
-                        .map(some -> new AttemptRefused.Items(some.ref(), some.span().first(), some.span().last()))
+                        .map(some -> new AttemptRefused.Items(
+                                some.ref(), some.span().first(), some.span().last()))
                         .toList(),
-                unknown.stream().flatMap(text -> Sscc.read(text).stream()).map(Sscc::value).distinct().limit(NAMED_GOODS_MAX).toList(),
+                unknown.stream()
+                        .flatMap(text -> Sscc.read(text).stream())
+                        .map(Sscc::value)
+                        .distinct()
+                        .limit(NAMED_GOODS_MAX)
+                        .toList(),
                 Duration.ofMillis(clock.millis()).toDays());
         if (!attempt.items().isEmpty() || !attempt.units().isEmpty()) {
             databases.of(self, session -> {

@@ -1,9 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.custody.NotingAttempts;
-import java.util.Optional;
 import com.jitrace.app.goods.recording.PlaceInput;
-
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -16,6 +14,7 @@ import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Finds the pieces that are on their way to an organisation. */

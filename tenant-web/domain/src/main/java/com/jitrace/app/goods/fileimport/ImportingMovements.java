@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.table.CsvLine;
-
 import com.jitrace.app.goods.movement.MovementList;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -11,6 +9,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;

@@ -1,16 +1,13 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.NotingAttempts;
-import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -63,7 +60,11 @@ public class RecordingMovements {
         if (command instanceof SellGoods sale) {
             attempts.note(who.organisation(), "sell", sale.where().region(), refused.refusals());
         } else if (command instanceof ReceiveGoods receipt) {
-            attempts.note(who.organisation(), "receive", receipt.where().map(PlaceInput::region).orElse(""), refused.refusals());
+            attempts.note(
+                    who.organisation(),
+                    "receive",
+                    receipt.where().map(PlaceInput::region).orElse(""),
+                    refused.refusals());
         }
         return new Recorded.NotRecorded(refused.refusals());
     }
@@ -74,7 +75,13 @@ public class RecordingMovements {
         MovementPlanner.requireRoleForList(who, list.act());
         MovementList.Checked checked = listChecker.check(who, list);
         if (list.act().equals("sell") || list.act().equals("receive")) {
-            attempts.note(who.organisation(), list.act(), "", checked.refusals().values().stream().map(MovementList.RowRefusal::refusal).toList());
+            attempts.note(
+                    who.organisation(),
+                    list.act(),
+                    "",
+                    checked.refusals().values().stream()
+                            .map(MovementList.RowRefusal::refusal)
+                            .toList());
         }
         return checked;
     }
@@ -93,7 +100,8 @@ public class RecordingMovements {
     public <T> T record(MovementList.Checked list, BiFunction<Session, Supplier<Recorded>, T> transaction) {
         SignedIn who = userOf(list);
         Function<Session, Recorded> write = writer(listPlanner.plan(who, list));
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
+        return unitOfWork.inDatabaseOf(
+                who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
     }
 
     private SignedIn userOf(MovementList.Checked list) {

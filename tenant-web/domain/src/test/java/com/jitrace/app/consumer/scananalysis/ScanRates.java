@@ -12,7 +12,8 @@ import java.util.List;
  * @param recorded share of sales that the shop records
  * @param claims share of scanning buyers who type the hidden code
  */
-record ScanRates(String name, double shoppers, double buyers, double again, double place, double recorded, double claims) {
+record ScanRates(
+        String name, double shoppers, double buyers, double again, double place, double recorded, double claims) {
     static final List<ScanRates> ALL = List.of(
             new ScanRates("low", 0.1, 0.10, 0.3, 0.20, 0.8, 0.05),
             new ScanRates("middle", 0.3, 0.25, 0.5, 0.30, 0.6, 0.10),

@@ -1,10 +1,11 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.util.Random;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
+
+import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 
 class ScoreTest {
     private static final long DAY = 20_000;
@@ -89,7 +90,11 @@ class ScoreTest {
         for (int day = 0; day < 60; day++) {
             for (int i = 0; i < 500; i++) {
                 long today = day;
-                devices.visit(DAY + day, "item", new Visit("192.0.2." + i % 250, "browser " + i % 20, true), "R-" + (day + i))
+                devices.visit(
+                                DAY + day,
+                                "item",
+                                new Visit("192.0.2." + i % 250, "browser " + i % 20, true),
+                                "R-" + (day + i))
                         .ifPresent(addition -> add(today, addition));
             }
         }

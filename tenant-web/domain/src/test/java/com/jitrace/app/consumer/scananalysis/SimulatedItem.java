@@ -1,13 +1,12 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.util.stream.Stream;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** One code and all visits to its page. Days count from the release; regions are numbers, ten to a country. */
 final class SimulatedItem {
@@ -38,7 +37,9 @@ final class SimulatedItem {
 
     /** The visits with a place while the record had the item released and unsold. */
     Stream<PageView> placedBeforeSale() {
-        return views.stream().filter(view -> view.region() != NO_REGION && view.day() >= 0 && view.day() < Math.min(recordedSale, claimed));
+        return views.stream()
+                .filter(view ->
+                        view.region() != NO_REGION && view.day() >= 0 && view.day() < Math.min(recordedSale, claimed));
     }
 
     long viewsOfCopies() {
@@ -52,7 +53,8 @@ final class SimulatedItem {
         Level highest = Level.NONE;
         int ofCopies = 0;
         int toAlert = Integer.MAX_VALUE;
-        for (PageView view : views.stream().sorted(Comparator.comparingDouble(PageView::day)).toList()) {
+        for (PageView view :
+                views.stream().sorted(Comparator.comparingDouble(PageView::day)).toList()) {
             long day = 20_000 + (long) Math.floor(view.day());
             for (Addition addition : additions(devices, day, view)) {
                 score = score.on(day).plus(addition, view.day() < 0, Thresholds.DEFAULT);
@@ -72,7 +74,9 @@ final class SimulatedItem {
         if (view.region() != NO_REGION) {
             devices.visit(day, "item", visit, "R-" + view.region()).ifPresent(all::add);
         }
-        view.typed().filter(typed -> devices.visit(day, "item " + typed, visit, "").isPresent()).ifPresent(all::add);
+        view.typed()
+                .filter(typed -> devices.visit(day, "item " + typed, visit, "").isPresent())
+                .ifPresent(all::add);
         return all;
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.util.stream.IntStream;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** The life of one item from its release on day 0, honest or with copies of its code. */
 final class SimulatedLife {
@@ -103,7 +103,9 @@ final class SimulatedLife {
             }
             case SECOND_HAND -> {
                 double offered = bought + people.between(90, 500);
-                times(people.whole(1, 6), i -> people.scanAtHome(people.person(people.near(home)), offered + people.lapse(5)));
+                times(
+                        people.whole(1, 6),
+                        i -> people.scanAtHome(people.person(people.near(home)), offered + people.lapse(5)));
                 nextOwner(people.near(home), offered + people.between(5, 20), 2);
             }
             case KEEN_OWNER -> {
@@ -114,14 +116,23 @@ final class SimulatedLife {
             case TASTING -> people.guests(people.whole(8, 15), bought + people.lapse(20), buyer);
             case LINK_SCANNERS -> {
                 double shared = bought + people.lapse(20);
-                times(people.whole(1, 5), i -> people.scanAtHome(new SimulatedPeople.Person(home, 0, i, false, true), shared + people.lapse(0.5)));
+                times(
+                        people.whole(1, 5),
+                        i -> people.scanAtHome(
+                                new SimulatedPeople.Person(home, 0, i, false, true), shared + people.lapse(0.5)));
             }
             case TEST_PIECE -> {
                 SimulatedPeople.Person printer = people.person(shop);
-                times(people.whole(3, 10), i -> people.scanAtHome(people.chance(0.6) ? printer : people.person(shop), people.between(-20, 0)));
+                times(
+                        people.whole(3, 10),
+                        i -> people.scanAtHome(
+                                people.chance(0.6) ? printer : people.person(shop), people.between(-20, 0)));
             }
             case TRADE_FAIR -> people.passers((int) people.uneven(5, 61), 60, 63, shop);
-            case RETURNED -> times(people.whole(1, 3), i -> nextOwner(people.near(home), bought + 25 * i + people.between(-15, 15), 1.5));
+            case RETURNED ->
+                times(
+                        people.whole(1, 3),
+                        i -> nextOwner(people.near(home), bought + 25 * i + people.between(-15, 15), 1.5));
             case SERVICED ->
                 times(people.whole(2, 5), i -> {
                     double visit = bought + people.between(30, 700);
@@ -129,9 +140,17 @@ final class SimulatedLife {
                 });
             case SHOP_WINDOW -> people.passers((int) people.uneven(3, 31), 10, 100, shop);
             case RENTED ->
-                times(people.whole(4, 30), week -> people.buyer(
-                        people.person(people.chance(0.7) ? home : people.near(home)), bought + 7 * week, rates.buyers(), false));
-            case BEHIND_A_BAR -> times(people.whole(3, 20), i -> people.guests(people.whole(1, 4), bought + people.between(0, 90), buyer));
+                times(
+                        people.whole(4, 30),
+                        week -> people.buyer(
+                                people.person(people.chance(0.7) ? home : people.near(home)),
+                                bought + 7 * week,
+                                rates.buyers(),
+                                false));
+            case BEHIND_A_BAR ->
+                times(
+                        people.whole(3, 20),
+                        i -> people.guests(people.whole(1, 4), bought + people.between(0, 90), buyer));
         }
     }
 

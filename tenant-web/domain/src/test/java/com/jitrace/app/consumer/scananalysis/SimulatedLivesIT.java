@@ -1,22 +1,22 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.FormatMethod;
+import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.jitrace.rules.TestSize;
-import static org.assertj.core.api.Assertions.assertThat;
-import com.google.errorprone.annotations.FormatMethod;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs simulated lives of honest items, copied codes and diverted lots against the product's own devices, score and rule for lots, and prints the
@@ -47,7 +47,9 @@ class SimulatedLivesIT {
         double amber = red + percent(reached.getOrDefault(Level.AMBER, 0L), HONEST_ITEMS);
         double alert = amber + percent(reached.getOrDefault(Level.ALERT, 0L), HONEST_ITEMS);
 
-        say("scanning %s, %d honest items: alert %.2f %%, amber %.3f %%, red %.4f %%", rates, HONEST_ITEMS, alert, amber, red);
+        say(
+                "scanning %s, %d honest items: alert %.2f %%, amber %.3f %%, red %.4f %%",
+                rates, HONEST_ITEMS, alert, amber, red);
         assertThat(amber).isLessThanOrEqualTo(0.5);
         assertThat(red).isLessThanOrEqualTo(0.05);
     }
@@ -67,10 +69,13 @@ class SimulatedLivesIT {
                 inTime += item.viewsOfCopies() >= CHECKS_OF_A_COPY && views <= CHECKS_OF_A_COPY ? 1 : 0;
             }
 
-            say("scanning %s, %d copies: ever alerted %.1f %%; by the 30th check %d of %d codes that had 30",
+            say(
+                    "scanning %s, %d copies: ever alerted %.1f %%; by the 30th check %d of %d codes that had 30",
                     rates, copies, percent(ever, COPIED_CODES), inTime, often);
             assertThat((double) inTime).isGreaterThanOrEqualTo(0.95 * often);
-            assertThat(copies < 300 || often > COPIED_CODES / 2).as("the check above has codes to judge").isTrue();
+            assertThat(copies < 300 || often > COPIED_CODES / 2)
+                    .as("the check above has codes to judge")
+                    .isTrue();
         }
     }
 
@@ -80,7 +85,9 @@ class SimulatedLivesIT {
         double diverted = noticed(rates, true, true);
         double honest = noticed(rates, false, true);
 
-        say("scanning %s, %d lots, a country as territory: half diverted %.1f %%, honest %.1f %%", rates, LOTS, diverted, honest);
+        say(
+                "scanning %s, %d lots, a country as territory: half diverted %.1f %%, honest %.1f %%",
+                rates, LOTS, diverted, honest);
         assertThat(diverted).isGreaterThanOrEqualTo(99);
         assertThat(honest).isLessThanOrEqualTo(1);
     }
@@ -91,7 +98,9 @@ class SimulatedLivesIT {
         double diverted = noticed(rates, true, false);
         double honest = noticed(rates, false, false);
 
-        say("scanning %s, %d lots, a province as territory: half diverted %.1f %%, honest %.1f %%", rates, LOTS, diverted, honest);
+        say(
+                "scanning %s, %d lots, a province as territory: half diverted %.1f %%, honest %.1f %%",
+                rates, LOTS, diverted, honest);
         assertThat(diverted).isGreaterThanOrEqualTo(rates.name().equals("low") ? 50 : 99);
         assertThat(honest).isLessThanOrEqualTo(1);
     }
@@ -99,7 +108,12 @@ class SimulatedLivesIT {
     private record Sighting(double day, int item, boolean outside, boolean abroad) {}
 
     private double noticed(ScanRates rates, boolean halfDiverted, boolean wholeCountry) {
-        return percent(Stream.generate(() -> lot(rates, halfDiverted, wholeCountry)).limit(LOTS).filter(SimulatedLivesIT::isEverNoticed).count(), LOTS);
+        return percent(
+                Stream.generate(() -> lot(rates, halfDiverted, wholeCountry))
+                        .limit(LOTS)
+                        .filter(SimulatedLivesIT::isEverNoticed)
+                        .count(),
+                LOTS);
     }
 
     private List<Sighting> lot(ScanRates rates, boolean halfDiverted, boolean wholeCountry) {
@@ -109,7 +123,8 @@ class SimulatedLivesIT {
             SimulatedItem item = halfDiverted && index % 2 == 0 ? life.diverted(wholeCountry) : life.honest();
             for (SimulatedItem.PageView check : item.placedBeforeSale().toList()) {
                 boolean abroad = SimulatedItem.country(check.region()) != SimulatedItem.country(item.shop);
-                sightings.add(new Sighting(check.day(), index, wholeCountry ? abroad : check.region() != item.shop, abroad));
+                sightings.add(
+                        new Sighting(check.day(), index, wholeCountry ? abroad : check.region() != item.shop, abroad));
             }
         }
         sightings.sort(Comparator.comparingDouble(Sighting::day));
@@ -128,7 +143,8 @@ class SimulatedLivesIT {
             }
             if (sighting.outside()) {
                 outside.add(sighting.item());
-                if (new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0).isDiverted(Thresholds.DEFAULT)) {
+                if (new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0)
+                        .isDiverted(Thresholds.DEFAULT)) {
                     return true;
                 }
             }

@@ -114,7 +114,12 @@ final class SimulatedPeople {
             return;
         }
         double first = bought + lapse(1);
-        scan(who, first, who.home(), who.subnet(), hasHiddenCode && chance(rates.claims()) ? claim(first) : Optional.empty());
+        scan(
+                who,
+                first,
+                who.home(),
+                who.subnet(),
+                hasHiddenCode && chance(rates.claims()) ? claim(first) : Optional.empty());
         for (int more = (int) lapse(rates.again() + 0.3); more > 0; more--) {
             scanAgain(who, first + lapse(20));
         }

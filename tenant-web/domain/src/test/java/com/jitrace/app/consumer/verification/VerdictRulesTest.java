@@ -3,9 +3,9 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.Cause;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.Mark;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
@@ -31,7 +31,7 @@ class VerdictRulesTest {
             "2026-10",
             History.NONE.sinceSale(),
             new Score(Map.of(Cause.READER, 60.0), Score.ZERO.day(), List.of(), 2, 0, Level.AMBER),
-            Mark.NONE,
+            CodeMark.NONE,
             0);
     private static final long NOW = 1_790_000_000_000L;
 
@@ -161,7 +161,7 @@ class VerdictRulesTest {
         "AMBER, 0, EXPLAINED,       REPEATED, DIFFERS history.repeated"
     })
     void theHistoryFollowsTheLevelAndTheBrandsMark(
-            Level level, int secondClaims, Mark mark, State state, String reason) {
+            Level level, int secondClaims, CodeMark mark, State state, String reason) {
         Score score = new Score(WORN.score().points(), Score.ZERO.day(), List.of(), 2, secondClaims, level);
         history = new History(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0);
 

@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.Histories;
-import com.jitrace.app.consumer.scananalysis.Mark;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.SellGoods;
@@ -71,20 +71,20 @@ class VerifyingTest {
     @Test
     void thePageFollowsTheBrandsMarkBeforeAndAfterTheSale() {
         for (int item : List.of(2, 11)) {
-            mark(item, Mark.COPIED);
+            mark(item, CodeMark.COPIED);
             assertThat(check(item, 1, "US-NY").colour()).isEqualTo("red");
             assertThat(check(item, 1, "").headline()).endsWith("has found that this code was copied.");
 
-            mark(item, Mark.SHOWN_IN_PUBLIC);
+            mark(item, CodeMark.SHOWN_IN_PUBLIC);
             assertThat(check(item, 1, "FR-ARA").colour()).isEqualTo("grey");
             assertThat(check(item, 1, "US-NY").advice()).contains("proves nothing");
 
-            mark(item, Mark.EXPLAINED);
+            mark(item, CodeMark.EXPLAINED);
             assertThat(check(item, 1, "").isReassuring()).isTrue();
         }
     }
 
-    private static void mark(int item, Mark mark) {
+    private static void mark(int item, CodeMark mark) {
         APPLICATION.the(Databases.class).of(BOTTLES.brand().id(), session -> {
             new Histories(session)
                     .mark(BOTTLES.ref(), item, mark, APPLICATION.clock().millis());

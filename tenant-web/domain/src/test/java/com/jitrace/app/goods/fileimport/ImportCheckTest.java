@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.table.CsvLine;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.UnreadableTable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,8 +1,5 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
@@ -26,7 +23,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
-import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;

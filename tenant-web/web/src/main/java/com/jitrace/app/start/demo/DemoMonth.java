@@ -1,20 +1,20 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.consumer.scananalysis.Addition;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.util.ArrayList;
 import com.jitrace.app.consumer.scananalysis.Check;
-import java.time.Clock;
-import java.util.Collections;
-import java.util.Comparator;
-import java.time.Duration;
-import jakarta.inject.Inject;
-import java.util.List;
-import java.util.Optional;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /** A month of consumers' checks for the demo: mostly honest ones, a diverted delivery, a copied code, a refilled bottle and leaked labels. */
 @ApplicationScoped
@@ -24,7 +24,8 @@ class DemoMonth {
 
     private static final int DAYS = 30;
     private static final int REFILLED = 7;
-    private static final List<String> AT_HOME = List.of("DE-HH", "DE-HH", "DE-NI", "DE-BE", "DE-NW", "DE-BY", "DE-SH", "SE-AB", "", "", "");
+    private static final List<String> AT_HOME =
+            List.of("DE-HH", "DE-HH", "DE-NI", "DE-BE", "DE-NW", "DE-BY", "DE-SH", "SE-AB", "", "", "");
     private static final List<String> ABROAD = List.of("IT-25", "IT-25", "IT-62", "AT-9");
     private static final List<String> OF_COPIES = List.of("DE-HH", "SE-AB", "DE-BE");
 
@@ -56,11 +57,18 @@ class DemoMonth {
             month.add(item(codes, 960 + i), 12 + i, ABROAD.get(i), 1);
         }
         month.add(item(codes, REFILLED), 0, "DE-HH", 21);
-        storing.store(brand, month.checks().stream().sorted(Comparator.comparingLong(Check::epochDay)).toList());
+        storing.store(
+                brand,
+                month.checks().stream()
+                        .sorted(Comparator.comparingLong(Check::epochDay))
+                        .toList());
     }
 
     private CheckedItem item(List<String> codes, int index) {
-        return verifying.verifyToProve(Optional.empty(), codes.get(index), Optional.empty()).checked().orElseThrow();
+        return verifying
+                .verifyToProve(Optional.empty(), codes.get(index), Optional.empty())
+                .checked()
+                .orElseThrow();
     }
 
     private record Month(long today, List<Check> checks) {
@@ -69,7 +77,8 @@ class DemoMonth {
         }
 
         void add(CheckedItem item, int daysAgo, String region, int times) {
-            checks.addAll(Collections.nCopies(times, new Check(item, today - daysAgo, new Addition.Reader(region), "")));
+            checks.addAll(
+                    Collections.nCopies(times, new Check(item, today - daysAgo, new Addition.Reader(region), "")));
         }
     }
 }

@@ -1,7 +1,5 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.web.security.address.RegionSources;
-
 import com.jitrace.app.consumer.resolver.DigitalLink;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
@@ -12,6 +10,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.address.RegionSources;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
@@ -73,7 +72,8 @@ public class ItemServlet extends HttpServlet {
 
     private void show(PageRequest asked, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Visit visit = Visit.of(request.getMethod(), ClientAddress.of(request), request::getHeader).withGuess(RegionSources.guess(request));
+        Visit visit = Visit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
+                .withGuess(RegionSources.guess(request));
         Address address = asked.address();
         Verdict verdict = verifying.check(address.gtin(), address.serial(), asked.region(), visit);
         if (verdict.state() == State.UNKNOWN && guesses.turnedAway(request, response, address)) {

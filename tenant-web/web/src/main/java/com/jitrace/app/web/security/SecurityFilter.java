@@ -1,8 +1,5 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.web.security.address.RegionSources;
-import com.jitrace.app.web.security.address.UnlistedProxyWarning;
-
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -10,7 +7,9 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.session.KeptSessions;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.address.RegionSources;
 import com.jitrace.app.web.security.address.TrustedProxies;
+import com.jitrace.app.web.security.address.UnlistedProxyWarning;
 import com.jitrace.app.web.security.operation.RestOperations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;

@@ -1,7 +1,6 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.web.security.address.RegionSources;
-
 import com.jitrace.app.web.security.address.TrustedProxies;
 import java.net.URI;
 import java.util.Optional;
@@ -45,7 +44,9 @@ public record WebSettings(URI baseUrl, int port, TrustedProxies proxies, RegionS
                 read("JITRACE_PROXIES", property, environment)
                         .map(TrustedProxies::read)
                         .orElse(TrustedProxies.NONE),
- RegionSources.read(read("JITRACE_REGION_HEADERS", property, environment), read("JITRACE_ADDRESS_DATABASE", property, environment)));
+                RegionSources.read(
+                        read("JITRACE_REGION_HEADERS", property, environment),
+                        read("JITRACE_ADDRESS_DATABASE", property, environment)));
     }
 
     private static Optional<String> read(

@@ -1,24 +1,24 @@
 package com.jitrace.app.web.console.alerts;
 
-import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.web.console.insight.FilterOption;
-import java.util.HashMap;
-import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
-import java.util.List;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.channel.alert.ListingAlerts;
-import java.util.Map;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.insight.FilterOption;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The brand's alerts: the list with its filters, the first ones for the overview, and their number for the menu. */
 @Named
@@ -69,7 +69,9 @@ public class AlertsPage {
         if (page == null) {
             AlertFilter filter = new AlertFilter(
                     !isDecided(),
-                    Stream.of(AlertKind.values()).filter(kind -> kind.name().equals(here.text("kind"))).findFirst(),
+                    Stream.of(AlertKind.values())
+                            .filter(kind -> kind.name().equals(here.text("kind")))
+                            .findFirst(),
                     here.text("partner"),
                     here.choice("with", AlertFilter.Assignee.ANYONE),
                     here.text("q"),
@@ -86,7 +88,9 @@ public class AlertsPage {
     /** The strongest open alerts. */
     public List<AlertLine> first() {
         if (first == null) {
-            first = listing.list(AlertFilter.OPEN, 0, ON_OVERVIEW_MAX).stream().map(this::line).toList();
+            first = listing.list(AlertFilter.OPEN, 0, ON_OVERVIEW_MAX).stream()
+                    .map(this::line)
+                    .toList();
         }
         return first;
     }
@@ -101,7 +105,9 @@ public class AlertsPage {
     private AlertLine line(Alert alert) {
         String assignee = alert.assignee().isEmpty()
                 ? ""
-                : assignees.computeIfAbsent(alert.assignee(), id -> accounts.byId(id).map(SignedIn::displayName).orElse(""));
+                : assignees.computeIfAbsent(
+                        alert.assignee(),
+                        id -> accounts.byId(id).map(SignedIn::displayName).orElse(""));
         return new AlertLine(alert, new AlertWording(alert, shell.text()), assignee);
     }
 
@@ -110,14 +116,19 @@ public class AlertsPage {
     }
 
     public List<FilterOption> kinds() {
-        return Stream.of(AlertKind.values()).map(kind -> new FilterOption(kind.name(), shell.say("alert." + kind + ".title"))).toList();
+        return Stream.of(AlertKind.values())
+                .map(kind -> new FilterOption(kind.name(), shell.say("alert." + kind + ".title")))
+                .toList();
     }
 
     public List<FilterOption> partners() {
-        return listing.all().stream().map(partner -> new FilterOption(partner.party(), partner.name())).toList();
+        return listing.all().stream()
+                .map(partner -> new FilterOption(partner.party(), partner.name()))
+                .toList();
     }
 
     public List<FilterOption> assigneeOptions() {
-        return List.of(new FilterOption("me", shell.say("alerts.me")), new FilterOption("nobody", shell.say("alerts.nobody")));
+        return List.of(
+                new FilterOption("me", shell.say("alerts.me")), new FilterOption("nobody", shell.say("alerts.nobody")));
     }
 }

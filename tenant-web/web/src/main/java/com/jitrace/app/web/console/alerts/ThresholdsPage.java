@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.alerts;
 
 import com.jitrace.app.channel.detection.ChoosingThresholds;
-import java.util.HashMap;
-import jakarta.inject.Inject;
-import java.util.Map;
-import jakarta.inject.Named;
-import java.text.Normalizer;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The brand's thresholds, with a dry run on its own history. Numbers are kept as typed, so that a wrong one can be mended. */
 @Named
@@ -68,14 +68,19 @@ public class ThresholdsPage {
     /** Empty when a field is refused. */
     private Optional<Thresholds> valid() {
         Thresholds thresholds = new Thresholds(
-                number("alertPoints"), number("amberPoints"), isRedByHand(), number("divertedItems"), number("divertedPercent"));
+                number("alertPoints"),
+                number("amberPoints"),
+                isRedByHand(),
+                number("divertedItems"),
+                number("divertedPercent"));
         thresholds.faults().forEach(field -> shell.refuseAt(field, shell.say("thresholds.range." + field)));
         return thresholds.faults().isEmpty() ? Optional.of(thresholds) : Optional.empty();
     }
 
     /** 0, which is in no range, for a text that is no number. */
     private int number(String field) {
-        String text = Normalizer.normalize(Objects.requireNonNullElse(getTyped().get(field), ""), Normalizer.Form.NFKC).strip();
+        String text = Normalizer.normalize(Objects.requireNonNullElse(getTyped().get(field), ""), Normalizer.Form.NFKC)
+                .strip();
         return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
     }
 }

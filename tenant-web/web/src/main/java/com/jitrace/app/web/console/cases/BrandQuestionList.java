@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.cases;
 
+import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.channel.question.AnsweringBrands;
 import com.jitrace.app.channel.question.BrandQuestion;
-import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
-import java.util.List;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
-import jakarta.enterprise.context.RequestScoped;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a partner the brands' questions about its goods, and takes its answers. */
 @Named
@@ -36,6 +36,8 @@ public class BrandQuestionList {
 
     public @Nullable String reply(String id) {
         CaseOutcome outcome = answering.answer(id, here.text("words-" + id));
-        return outcome == CaseOutcome.DONE ? shell.go("questions", "questions.answered") : shell.refuse(outcome.in(shell.text()));
+        return outcome == CaseOutcome.DONE
+                ? shell.go("questions", "questions.answered")
+                : shell.refuse(outcome.in(shell.text()));
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.question.AnsweringBrands;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.WorkWaiting;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.web.console.layout.Todo;
 import java.util.TreeMap;
-import com.jitrace.app.web.console.layout.WorkWaiting;
 
 /** Lists the brands' open questions on a partner's home page. */
 @Dependent
@@ -28,8 +28,11 @@ class BrandQuestionsWaiting implements WorkWaiting {
         if (!who.has(Role.DISTRIBUTOR) && !who.has(Role.SUPPLIER)) {
             return List.of();
         }
-        return new TreeMap<>(answering.waiting()).entrySet().stream()
-                .map(brand -> new Todo(shell.say("brand-question.todo", brand.getKey(), brand.getValue()), "/console/questions.xhtml"))
-                .toList();
+        return new TreeMap<>(answering.waiting())
+                .entrySet().stream()
+                        .map(brand -> new Todo(
+                                shell.say("brand-question.todo", brand.getKey(), brand.getValue()),
+                                "/console/questions.xhtml"))
+                        .toList();
     }
 }

@@ -1,19 +1,19 @@
 package com.jitrace.app.web.console.cases;
 
-import com.jitrace.app.channel.question.AskingPartners;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.channel.casework.DecidingCases;
+import com.jitrace.app.channel.question.AskingPartners;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.console.layout.Shell;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the partner of a case, and decides it. */
 @Named
@@ -41,18 +41,30 @@ public class CaseDecisionForm {
 
     public List<DecisionChoice> choices() {
         return CaseDecision.of(page.alert()).stream()
-                .map(one -> new DecisionChoice(one.name(), shell.say("alert.decision." + one),
-                        shell.say(one.mark(page.alert()).map(mark -> "code-mark." + mark + ".effect").orElse("case.effect." + one))))
+                .map(one -> new DecisionChoice(
+                        one.name(),
+                        shell.say("alert.decision." + one),
+                        shell.say(one.mark(page.alert())
+                                .map(mark -> "code-mark." + mark + ".effect")
+                                .orElse("case.effect." + one))))
                 .toList();
     }
 
     public @Nullable String decide() {
-        Optional<CaseDecision> chosen = Stream.of(CaseDecision.values()).filter(one -> one.name().equals(here.text("decision"))).findFirst();
-        return page.after(chosen.map(decision -> deciding.decide(page.id(), decision, reason)).orElse(CaseOutcome.WRONG_DECISION), "case.decided");
+        Optional<CaseDecision> chosen = Stream.of(CaseDecision.values())
+                .filter(one -> one.name().equals(here.text("decision")))
+                .findFirst();
+        return page.after(
+                chosen.map(decision -> deciding.decide(page.id(), decision, reason))
+                        .orElse(CaseOutcome.WRONG_DECISION),
+                "case.decided");
     }
 
     public @Nullable String ask() {
-        return page.after(asking.ask(page.id(), question, !here.text("with-items").isEmpty()), "case.asked", page.alert().partnerName());
+        return page.after(
+                asking.ask(page.id(), question, !here.text("with-items").isEmpty()),
+                "case.asked",
+                page.alert().partnerName());
     }
 
     public String getReason() {

@@ -1,35 +1,35 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casefacts.CaseFacts;
-import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casefacts.CaseItems;
-import com.jitrace.app.channel.casework.CaseOutcome;
-import com.jitrace.app.consumer.scananalysis.Cause;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.channel.evidence.EvidenceChoice;
-import com.jitrace.app.channel.alert.Finding;
-import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
 import com.jitrace.app.channel.casefacts.ItemLine;
-import java.util.List;
-import com.jitrace.app.insight.stock.ListPage;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseFile;
+import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.channel.casework.ReadingCases;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.channel.evidence.EvidenceChoice;
+import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportStatus;
-import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.consumer.scananalysis.Cause;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import java.util.Set;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the case that the address names. */
 @Named
@@ -97,12 +97,13 @@ public class CasePage {
 
     /** The one item as programs name it, or "". */
     public String item() {
-        Finding.Goods goods = alert().finding().goods();
+        AlertFinding.Goods goods = alert().finding().goods();
         return goods.isOneItem() ? goods.ref() + "/" + goods.index() : "";
     }
 
     public boolean isAboutDelivery() {
-        return Set.of(AlertKind.NOT_ARRIVED, AlertKind.MISSING_GOODS_CHECKED).contains(alert().finding().kind());
+        return Set.of(AlertKind.NOT_ARRIVED, AlertKind.MISSING_GOODS_CHECKED)
+                .contains(alert().finding().kind());
     }
 
     /** The facts that matter most come first. */
@@ -137,14 +138,17 @@ public class CasePage {
 
     public List<CausePoints> points() {
         return Stream.of(Cause.values())
-                .map(cause -> new CausePoints(shell.say("case.cause." + cause.id()), Math.round(file().history().score().points(cause))))
+                .map(cause -> new CausePoints(
+                        shell.say("case.cause." + cause.id()),
+                        Math.round(file().history().score().points(cause))))
                 .filter(cause -> cause.points() > 0)
                 .toList();
     }
 
     public ListPage<ProblemReport> reports() {
         if (reports == null) {
-            reports = cases.page(id(), tab().equals("reports") ? here.pageNumber() : 1).orElseThrow();
+            reports = cases.page(id(), tab().equals("reports") ? here.pageNumber() : 1)
+                    .orElseThrow();
         }
         return reports;
     }
@@ -155,11 +159,13 @@ public class CasePage {
     }
 
     public boolean hasOpenReports() {
-        return reports().pages() > 1 || reports().rows().stream().anyMatch(report -> report.status() != ReportStatus.CLOSED);
+        return reports().pages() > 1
+                || reports().rows().stream().anyMatch(report -> report.status() != ReportStatus.CLOSED);
     }
 
     public String place(ProblemReport report) {
-        return Regions.withCity(report.words().city(), report.words().region(), shell.text().language());
+        return Regions.withCity(
+                report.words().city(), report.words().region(), shell.text().language());
     }
 
     /** Newest first. */
@@ -168,7 +174,8 @@ public class CasePage {
     }
 
     /** Goes to the case again with a message, or stays and says what to correct. */
-    @Nullable String after(CaseOutcome outcome, String message, Object... values) {
+    @Nullable
+    String after(CaseOutcome outcome, String message, Object... values) {
         return outcome == CaseOutcome.DONE
                 ? shell.go("case?id=" + id() + "&tab=" + tab(), message, values)
                 : shell.refuse(outcome.in(shell.text()));

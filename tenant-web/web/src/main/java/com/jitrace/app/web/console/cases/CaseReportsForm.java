@@ -1,16 +1,16 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.channel.casework.ReadingCases;
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.OptionalInt;
-import com.jitrace.app.channel.casework.ReadingCases;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.console.layout.Shell;
+import org.jspecify.annotations.Nullable;
 
 /** Closes the reports of a case with one answer; those that came after the page was shown stay open. */
 @Named

@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.cases;
 
+import com.jitrace.app.channel.casework.WorkingOnCases;
+import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.organisation.account.CurrentUser;
-import java.io.IOException;
+import com.jitrace.app.organisation.account.SignedIn;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import jakarta.servlet.http.Part;
-import com.jitrace.app.goods.media.Pictures;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.channel.casework.WorkingOnCases;
+import org.jspecify.annotations.Nullable;
 
 /** Assigns a case, and adds notes, photos and reports to it. */
 @Named
@@ -60,7 +60,9 @@ public class CaseWorkForm {
 
     public @Nullable String addPhoto() throws IOException {
         try (InputStream upload = photo == null ? InputStream.nullInputStream() : photo.getInputStream()) {
-            return page.after(working.addPhoto(page.id(), upload.readNBytes(Pictures.UPLOAD_BYTES_MAX + 1), caption), "case.saved");
+            return page.after(
+                    working.addPhoto(page.id(), upload.readNBytes(Pictures.UPLOAD_BYTES_MAX + 1), caption),
+                    "case.saved");
         }
     }
 

@@ -1,25 +1,25 @@
 package com.jitrace.app.web.console.cases;
 
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.casework.CaseOutcome;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.channel.casework.DecidingCases;
-import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
-import java.util.List;
+import com.jitrace.app.channel.casework.ReadingCodeChecks;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.insight.stock.ListPage;
-import com.jitrace.app.consumer.scananalysis.Mark;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import com.jitrace.app.channel.casework.ReadingCodeChecks;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.organisation.account.SignedIn;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a brand the checks and alerts of the code on an item's page, and sets its mark. */
 @Named
@@ -45,7 +45,9 @@ public class CodeMarkForm {
     private Optional<ReadingCodeChecks.CodeChecks> found() {
         if (code == null) {
             SignedIn who = user.required();
-            code = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) ? codes.find(here.text("code")) : Optional.empty();
+            code = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)
+                    ? codes.find(here.text("code"))
+                    : Optional.empty();
         }
         return code;
     }
@@ -63,17 +65,24 @@ public class CodeMarkForm {
     }
 
     public List<AlertWording> alerts() {
-        return found().orElseThrow().alerts().stream().map(alert -> new AlertWording(alert, shell.text())).toList();
+        return found().orElseThrow().alerts().stream()
+                .map(alert -> new AlertWording(alert, shell.text()))
+                .toList();
     }
 
     public List<String> choices() {
-        return Stream.of(Mark.COPIED, Mark.SHOWN_IN_PUBLIC, Mark.EXPLAINED, Mark.NONE).map(Mark::name)
-                .filter(choice -> !choice.equals(Mark.NONE.name()) || !choice.equals(mark())).toList();
+        return Stream.of(CodeMark.COPIED, CodeMark.SHOWN_IN_PUBLIC, CodeMark.EXPLAINED, CodeMark.NONE)
+                .map(CodeMark::name)
+                .filter(choice -> !choice.equals(CodeMark.NONE.name()) || !choice.equals(mark()))
+                .toList();
     }
 
     public @Nullable String save() {
-        CaseOutcome outcome = Stream.of(Mark.values()).filter(one -> one.name().equals(here.text("mark"))).findFirst()
-                .map(mark -> deciding.mark(here.text("code"), mark, reason)).orElse(CaseOutcome.WRONG_DECISION);
+        CaseOutcome outcome = Stream.of(CodeMark.values())
+                .filter(one -> one.name().equals(here.text("mark")))
+                .findFirst()
+                .map(mark -> deciding.mark(here.text("code"), mark, reason))
+                .orElse(CaseOutcome.WRONG_DECISION);
         return outcome == CaseOutcome.DONE
                 ? shell.go("item?code=" + here.encoded(here.text("code")), "code-mark.saved")
                 : shell.refuse(outcome.in(shell.text()));

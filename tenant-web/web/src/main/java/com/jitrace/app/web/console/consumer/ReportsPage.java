@@ -1,25 +1,24 @@
 package com.jitrace.app.web.console.consumer;
 
-import java.time.Clock;
-import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Here;
-import com.jitrace.app.insight.stock.ListPage;
-import java.util.OptionalInt;
-import com.jitrace.app.consumer.report.ReportFilter;
-import com.jitrace.app.consumer.report.ReportKind;
-
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ReportFilter;
+import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.console.insight.FilterOption;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,14 @@ public class ReportsPage {
     }
 
     public record Row(
-            String id, String reference, String kind, String code, String when, String status, String colour, boolean closed) {}
+            String id,
+            String reference,
+            String kind,
+            String code,
+            String when,
+            String status,
+            String colour,
+            boolean closed) {}
 
     public ListPage<Row> page() {
         if (page == null) {
@@ -62,11 +68,15 @@ public class ReportsPage {
     }
 
     public List<FilterOption> statuses() {
-        return Stream.of(ReportStatus.values()).map(one -> new FilterOption(one.name(), shell.say("report.status." + one))).toList();
+        return Stream.of(ReportStatus.values())
+                .map(one -> new FilterOption(one.name(), shell.say("report.status." + one)))
+                .toList();
     }
 
     public List<FilterOption> kinds() {
-        return Stream.of(ReportKind.values()).map(one -> new FilterOption(one.name(), shell.say("reports.kind." + one))).toList();
+        return Stream.of(ReportKind.values())
+                .map(one -> new FilterOption(one.name(), shell.say("reports.kind." + one)))
+                .toList();
     }
 
     /** When the user saw the list. "All" does not close reports that came later. */
@@ -107,7 +117,8 @@ public class ReportsPage {
                 report.subject().serial(),
                 shell.minute(report.reportedAt()),
                 shell.say("report.status." + report.status()),
-                colour, report.status() == ReportStatus.CLOSED);
+                colour,
+                report.status() == ReportStatus.CLOSED);
     }
 
     private Optional<ProblemReport> chosen() {

@@ -3,8 +3,8 @@ package com.jitrace.app.web.console.flow;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelTable;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads the filter from the address of the page or of its export. */
 final class ChannelAddress {

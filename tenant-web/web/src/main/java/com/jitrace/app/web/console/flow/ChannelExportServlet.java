@@ -2,16 +2,16 @@ package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.ChannelTable;
 import com.jitrace.app.channel.flow.ExportingChannels;
+import com.jitrace.app.text.Language;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.Language;
-import java.util.Optional;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import jakarta.servlet.annotation.WebServlet;
 
 /** Serves a table of the page Channels as a CSV file. */
 @WebServlet("/console/flows-export")
@@ -27,10 +27,12 @@ public class ChannelExportServlet extends HttpServlet {
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        UnaryOperator<String> parameter = name -> Optional.ofNullable(request.getParameter(name)).orElse("").strip();
+        UnaryOperator<String> parameter = name ->
+                Optional.ofNullable(request.getParameter(name)).orElse("").strip();
         ChannelTable table = ChannelAddress.table(parameter);
         Language language = Language.named(parameter.apply("lang")).orElse(Language.ENGLISH);
-        byte[] file = exporting.csv(table, ChannelAddress.filter(parameter), language).getBytes(StandardCharsets.UTF_8);
+        byte[] file =
+                exporting.csv(table, ChannelAddress.filter(parameter), language).getBytes(StandardCharsets.UTF_8);
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader("Content-Disposition", "attachment; filename=\"channels-" + table.id() + ".csv\"");
         response.setContentLength(file.length);

@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.flow;
 
-import java.text.Collator;
-import java.util.Comparator;
-import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
-import java.util.List;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
 import com.jitrace.app.channel.flow.ReadingChannels;
 import com.jitrace.app.geo.Regions;
-import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.web.console.insight.FilterOption;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.text.Collator;
+import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The choices of the filters on the page Channels. */
 @Named
@@ -46,15 +46,20 @@ public class ChannelFilters {
 
     /** The countries with checks, and the place in the address, which may be a region. */
     public List<FilterOption> places() {
-        return Stream.concat(choices().countries().stream(), Stream.of(here.text("place")).filter(place -> !place.isEmpty()))
+        return Stream.concat(
+                        choices().countries().stream(),
+                        Stream.of(here.text("place")).filter(place -> !place.isEmpty()))
                 .distinct()
-                .map(code -> new FilterOption(code, Regions.name(code, shell.text().language())))
+                .map(code ->
+                        new FilterOption(code, Regions.name(code, shell.text().language())))
                 .sorted(Comparator.comparing(FilterOption::label, Collator.getInstance(shell.locale())))
                 .toList();
     }
 
     private static List<FilterOption> options(List<ReadingChannels.Subject> subjects) {
-        return subjects.stream().map(one -> new FilterOption(one.id(), one.name())).toList();
+        return subjects.stream()
+                .map(one -> new FilterOption(one.id(), one.name()))
+                .toList();
     }
 
     private ReadingChannels.Choices choices() {

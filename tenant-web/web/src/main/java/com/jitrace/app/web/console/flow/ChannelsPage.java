@@ -2,25 +2,25 @@ package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.CheckCounts;
-import java.util.stream.Collectors;
 import com.jitrace.app.channel.flow.DaySum;
 import com.jitrace.app.channel.flow.GoodsFlow;
-import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.Language;
-import java.util.List;
-import com.jitrace.app.insight.stock.ListPage;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import com.jitrace.app.channel.flow.OutsideItems;
 import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.channel.flow.ReadingChannels;
 import com.jitrace.app.geo.Regions;
-import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The page Channels, for the period, product, partner and country in the address. */
 @Named
@@ -55,13 +55,20 @@ public class ChannelsPage {
             ChannelFilter filter = ChannelAddress.filter(here::text);
             List<PlaceSum> places = channels.places(filter);
             List<GoodsFlow> flows = channels.flows(filter);
-            long countries = Stream.concat(places.stream().map(PlaceSum::place), flows.stream().map(GoodsFlow::from))
+            long countries = Stream.concat(
+                            places.stream().map(PlaceSum::place), flows.stream().map(GoodsFlow::from))
                     .filter(place -> !place.isEmpty())
                     .map(MapView::country)
                     .distinct()
                     .count();
-            sums = new Sums(places, flows, channels.partners(filter), channels.days(filter), channels.outside(filter),
-                    MapDrawing.of(places, flows, shell.text()), countries == 1);
+            sums = new Sums(
+                    places,
+                    flows,
+                    channels.partners(filter),
+                    channels.days(filter),
+                    channels.outside(filter),
+                    MapDrawing.of(places, flows, shell.text()),
+                    countries == 1);
         }
         return sums;
     }
@@ -85,7 +92,9 @@ public class ChannelsPage {
 
     /** The width of a partner's bar. */
     public long percentOfFirst(PartnerRank rank) {
-        return 100 * rank.outside().items() / sums().partners().getFirst().outside().items();
+        return 100
+                * rank.outside().items()
+                / sums().partners().getFirst().outside().items();
     }
 
     public String trend() {
@@ -113,7 +122,8 @@ public class ChannelsPage {
 
     /** The address of a table's CSV file, with this page's filters and language. */
     public String export(String table) {
-        return here.with("tab", table).replace("flows.xhtml", "flows-export") + "&lang=" + shell.text().language().tag();
+        return here.with("tab", table).replace("flows.xhtml", "flows-export") + "&lang="
+                + shell.text().language().tag();
     }
 
     /** With its country, unless all places on the page are in one. */

@@ -1,23 +1,22 @@
 package com.jitrace.app.web.console.flow;
 
-import java.util.ArrayList;
 import com.jitrace.app.channel.flow.CheckCounts;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import com.jitrace.app.channel.flow.GoodsFlow;
+import com.jitrace.app.channel.flow.OutsideItems;
+import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.geo.Outline;
+import com.jitrace.app.geo.Outline.Box;
+import com.jitrace.app.geo.Outlines;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Texts;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import com.jitrace.app.geo.Outline;
-import com.jitrace.app.geo.Outlines;
-import com.jitrace.app.channel.flow.OutsideItems;
-import com.jitrace.app.channel.flow.PlaceSum;
-import com.jitrace.app.geo.Regions;
-import com.jitrace.app.text.Texts;
-
-import com.jitrace.app.geo.Outline.Box;
+import java.util.stream.Collectors;
 
 /** Lays out the {@link ChannelMap} of one view. */
 final class MapDrawing {
@@ -49,7 +48,10 @@ final class MapDrawing {
                 checked.add(outline);
             });
         }
-        this.shades = shades(sums.values().stream().mapToLong(sum -> sum.checks().all()).max().orElse(0));
+        this.shades = shades(sums.values().stream()
+                .mapToLong(sum -> sum.checks().all())
+                .max()
+                .orElse(0));
     }
 
     /** Empty while no check has a place. */
@@ -131,7 +133,12 @@ final class MapDrawing {
         PlaceSum sum = sum(region);
         return region.code().isEmpty()
                 ? ""
-                : texts.say("flows.map.region", name(region.code()), sum.checks().all(), sum.checks().guessed(), sum.outside().items());
+                : texts.say(
+                        "flows.map.region",
+                        name(region.code()),
+                        sum.checks().all(),
+                        sum.checks().guessed(),
+                        sum.outside().items());
     }
 
     private String name(String region) {
@@ -139,7 +146,8 @@ final class MapDrawing {
     }
 
     private List<ChannelMap.Arrow> arrows(List<GoodsFlow> flows) {
-        long most = flows.stream().mapToLong(flow -> flow.outside().items()).max().orElse(1);
+        long most =
+                flows.stream().mapToLong(flow -> flow.outside().items()).max().orElse(1);
         return flows.stream()
                 .flatMap(flow -> Outlines.find(flow.from())
                         .flatMap(from -> Outlines.find(flow.to())
@@ -157,14 +165,31 @@ final class MapDrawing {
         int y = view.y(to);
         double bendX = (view.x(from) + x) / 2.0 + (y - view.y(from)) * BEND;
         double bendY = (view.y(from) + y) / 2.0 - (x - view.x(from)) * BEND;
-        double width = ARROW_PIXELS_MIN + (ARROW_PIXELS_MAX - ARROW_PIXELS_MIN) * flow.outside().items() / most;
+        double width = ARROW_PIXELS_MIN
+                + (ARROW_PIXELS_MAX - ARROW_PIXELS_MIN) * flow.outside().items() / most;
         double direction = Math.atan2(y - bendY, x - bendX);
         double backX = (6 + 1.5 * width) * Math.cos(direction);
         double backY = (6 + 1.5 * width) * Math.sin(direction);
         OutsideItems items = flow.outside();
         return new ChannelMap.Arrow(
-                String.format(Locale.ROOT, "M%d %dQ%.0f %.0f %.1f %.1f", view.x(from), view.y(from), bendX, bendY, x - backX, y - backY),
-                String.format(Locale.ROOT, "M%d %dl%.1f %.1f %.1f %.1fz", x, y, -backX - backY / 2, -backY + backX / 2, backY, -backX),
+                String.format(
+                        Locale.ROOT,
+                        "M%d %dQ%.0f %.0f %.1f %.1f",
+                        view.x(from),
+                        view.y(from),
+                        bendX,
+                        bendY,
+                        x - backX,
+                        y - backY),
+                String.format(
+                        Locale.ROOT,
+                        "M%d %dl%.1f %.1f %.1f %.1fz",
+                        x,
+                        y,
+                        -backX - backY / 2,
+                        -backY + backX / 2,
+                        backY,
+                        -backX),
                 Math.round(width * 10) / 10.0,
                 items.guessed() == items.items() ? "guessed" : "",
                 texts.say("flows.map.flow", name(flow.from()), name(flow.to()), items.items(), items.guessed()));
@@ -179,7 +204,11 @@ final class MapDrawing {
                 .limit(LABELS_MAX)
                 .toList()) {
             String name = name(region.code());
-            int half = name.chars().map(letter -> Character.isIdeographic(letter) ? 12 : 6).sum() / 2 + 1;
+            int half = name.chars()
+                                    .map(letter -> Character.isIdeographic(letter) ? 12 : 6)
+                                    .sum()
+                            / 2
+                    + 1;
             int x = Math.max(half, Math.min(view.x(region), MapView.WIDTH - half));
             int y = view.y(region) + (isSmall(region) || sum(region).outside().items() > 0 ? LABEL_BELOW_PIXELS : 4);
             Box room = new Box(x - half, y - LABEL_HEIGHT_PIXELS, x + half, y);

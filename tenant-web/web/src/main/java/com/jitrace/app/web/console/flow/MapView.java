@@ -1,20 +1,19 @@
 package com.jitrace.app.web.console.flow;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import com.jitrace.app.channel.flow.GoodsFlow;
+import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.geo.Outline;
+import com.jitrace.app.geo.Outline.Box;
+import com.jitrace.app.geo.Outlines;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import com.jitrace.app.geo.Outline;
-import com.jitrace.app.geo.Outlines;
-import com.jitrace.app.channel.flow.PlaceSum;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-
-import com.jitrace.app.geo.Outline.Box;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of the world that the map shows.
@@ -35,8 +34,10 @@ record MapView(Box box, List<String> countries) {
 
     /** Shows the countries with most of the checks and most of the flows; empty if none of them has an outline. */
     static Optional<MapView> of(List<PlaceSum> places, List<GoodsFlow> flows) {
-        List<PlaceSum> placed = places.stream().filter(sum -> !sum.place().isEmpty()).toList();
-        List<GoodsFlow> drawn = flows.stream().filter(flow -> !flow.from().isEmpty()).toList();
+        List<PlaceSum> placed =
+                places.stream().filter(sum -> !sum.place().isEmpty()).toList();
+        List<GoodsFlow> drawn =
+                flows.stream().filter(flow -> !flow.from().isEmpty()).toList();
         List<String> main = Stream.of(
                         mostOf(placed, PlaceSum::place, sum -> sum.checks().all()),
                         mostOf(flows, GoodsFlow::to, flow -> flow.outside().items()),
@@ -59,7 +60,8 @@ record MapView(Box box, List<String> countries) {
 
     private static <T> List<String> mostOf(List<T> all, Function<T, String> region, ToLongFunction<T> count) {
         Map<String, Long> byCountry = all.stream()
-                .collect(Collectors.groupingBy(region.andThen(MapView::country), TreeMap::new, Collectors.summingLong(count)));
+                .collect(Collectors.groupingBy(
+                        region.andThen(MapView::country), TreeMap::new, Collectors.summingLong(count)));
         double missing = SHOWN_SHARE_MIN * all.stream().mapToLong(count).sum();
         List<String> most = new ArrayList<>();
         for (Map.Entry<String, Long> country : byCountry.entrySet().stream()

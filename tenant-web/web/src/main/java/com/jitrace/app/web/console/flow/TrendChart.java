@@ -1,27 +1,32 @@
 package com.jitrace.app.web.console.flow;
 
-import java.time.format.DateTimeFormatter;
 import com.jitrace.app.channel.flow.DaySum;
-import java.util.function.Function;
-import com.jitrace.chain.entry.Json;
-import jakarta.json.JsonObjectBuilder;
-import java.util.List;
 import com.jitrace.app.text.Texts;
+import jakarta.json.Json;
+import jakarta.json.JsonObjectBuilder;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.function.Function;
 
 /** The data of the chart of checks by day, as Chart.js takes them. {@code flows.js} adds the options and the theme's colours. */
 final class TrendChart {
     private TrendChart() {}
 
     static String data(List<DaySum> days, Texts texts) {
-        DateTimeFormatter format = DateTimeFormatter.ofPattern(texts.say("flows.trend.day"), texts.language().locale());
+        DateTimeFormatter format = DateTimeFormatter.ofPattern(
+                texts.say("flows.trend.day"), texts.language().locale());
         List<String> labels = days.stream().map(sum -> format.format(sum.day())).toList();
         return Json.createObjectBuilder()
                 .add("labels", Json.createArrayBuilder(labels))
-                .add("datasets", Json.createArrayBuilder()
-                        .add(series("outside", days, sum -> sum.outside().items(), texts))
-                        .add(series("named", days, sum -> sum.checks().named(), texts))
-                        .add(series("guessed", days, sum -> sum.checks().guessed(), texts))
-                        .add(series("no-place", days, sum -> sum.checks().withoutPlace(), texts)))
+                .add(
+                        "datasets",
+                        Json.createArrayBuilder()
+                                .add(series(
+                                        "outside", days, sum -> sum.outside().items(), texts))
+                                .add(series("named", days, sum -> sum.checks().named(), texts))
+                                .add(series("guessed", days, sum -> sum.checks().guessed(), texts))
+                                .add(series(
+                                        "no-place", days, sum -> sum.checks().withoutPlace(), texts)))
                 .build()
                 .toString();
     }

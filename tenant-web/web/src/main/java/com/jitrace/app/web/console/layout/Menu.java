@@ -36,7 +36,8 @@ final class Menu {
                         new Section("codes", "code", "codes"),
                         new Section("goods", "truck", "goods", "units", "incoming", "receive", "aside", "assemble"),
                         new Section("partners", "people", "partners"),
-                        new Section("alerts", "bell", "alerts", "reports", "recalls", "quality", "recoveries", "trace"));
+                        new Section(
+                                "alerts", "bell", "alerts", "reports", "recalls", "quality", "recoveries", "trace"));
             case DISTRIBUTOR ->
                 List.of(
                         TODAY,

@@ -1,8 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
-import com.jitrace.app.consumer.report.ReportFilter;
-
 import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.consumer.report.ReportFilter;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;

@@ -1,41 +1,64 @@
 package com.jitrace.app.web.rest.alert;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertWording;
+import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.channel.alert.Finding;
 
 @Schema(description = "Something that does not fit. Texts are in the language of the request.")
 public record AlertAnswer(
         long id,
-        @Schema(description = "Like COPY or DIVERSION; expect further kinds") String kind,
+
+        @Schema(description = "Like COPY or DIVERSION; expect further kinds")
+        String kind,
+
         @Schema(description = "WEAK, MEDIUM or STRONG") String strength,
         String title,
-        @Schema(description = "What happened, in one or two sentences") String what,
+
+        @Schema(description = "What happened, in one or two sentences")
+        String what,
+
         String nextStep,
         List<AlertReason> reasons,
-        @Schema(description = "The party that the brand can ask, or empty") String partner,
+
+        @Schema(description = "The party that the brand can ask, or empty")
+        String partner,
+
         String partnerName,
         @Schema(description = "Its id, or empty") String product,
         @Schema(description = "Its label, or empty") String lot,
-        @Schema(description = "Empty when the items are of several batches") String batch,
-        @Schema(description = "Counted from 0; only in alerts about one item") Optional<Integer> item,
+
+        @Schema(description = "Empty when the items are of several batches")
+        String batch,
+
+        @Schema(description = "Counted from 0; only in alerts about one item")
+        Optional<Integer> item,
+
         int items,
-        @Schema(description = "How often it happened: checks, attempts or reports") int times,
-        @Schema(description = "ISO 3166-2 regions, the most frequent first") List<String> places,
+
+        @Schema(description = "How often it happened: checks, attempts or reports")
+        int times,
+
+        @Schema(description = "ISO 3166-2 regions, the most frequent first")
+        List<String> places,
+
         @Schema(description = "Milliseconds since 1970") long openedAt,
         @Schema(description = "Milliseconds since 1970") long changedAt,
-        @Schema(description = "The account that works on it, or empty") String assignee,
-        @Schema(description = "Empty while it is open; ENDED when its cause went away") String decision) {
+
+        @Schema(description = "The account that works on it, or empty")
+        String assignee,
+
+        @Schema(description = "Empty while it is open; ENDED when its cause went away")
+        String decision) {
     public record AlertReason(String id, String argument, String text) {}
 
     static AlertAnswer of(Alert alert, Texts texts) {
         AlertWording words = new AlertWording(alert, texts);
-        Finding finding = alert.finding();
-        Finding.Goods goods = finding.goods();
+        AlertFinding finding = alert.finding();
+        AlertFinding.Goods goods = finding.goods();
         return new AlertAnswer(
                 alert.id(),
                 finding.kind().name(),
@@ -43,7 +66,9 @@ public record AlertAnswer(
                 words.title(),
                 words.sentence(),
                 words.nextStep(),
-                finding.reasons().stream().map(reason -> new AlertReason(reason.id(), reason.argument(), words.reason(reason))).toList(),
+                finding.reasons().stream()
+                        .map(reason -> new AlertReason(reason.id(), reason.argument(), words.reason(reason)))
+                        .toList(),
                 finding.partner(),
                 alert.partnerName(),
                 goods.productId(),

@@ -1,31 +1,30 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.text.Texts;
-
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.ListingAlerts;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import java.util.List;
-import com.jitrace.app.channel.alert.ListingAlerts;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Requests;
 import jakarta.ws.rs.core.Response;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Slice;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The signed-in brand's alerts. */
 @Path("alerts")
@@ -37,12 +36,16 @@ public class AlertsResource {
     private ListingAlerts listing;
 
     @GET
-    @Operation(operationId = "listAlerts", summary = "List alerts", description = "Open ones the strongest first, decided ones the newest first.")
+    @Operation(
+            operationId = "listAlerts",
+            summary = "List alerts",
+            description = "Open ones the strongest first, decided ones the newest first.")
     @APIResponseSchema(AlertAnswer[].class)
     public Response list(
             @Parameter(description = "open or decided") @QueryParam("state") @DefaultValue("open") String state,
             @Parameter(description = "Only this kind") @QueryParam("kind") @DefaultValue("") String kind,
-            @Parameter(description = "Only those that name this party") @QueryParam("partner") @DefaultValue("") String partner,
+            @Parameter(description = "Only those that name this party") @QueryParam("partner") @DefaultValue("")
+                    String partner,
             @BeanParam Slice slice,
             @BeanParam AnswerLanguage language) {
         boolean open = state.equals("open");
@@ -50,7 +53,12 @@ public class AlertsResource {
             throw Requests.refuse("FIELD_FORM", "The parameter \"state\" must be open or decided.");
         }
         AlertFilter filter = new AlertFilter(
-                open, kind(kind), partner, AlertFilter.Assignee.ANYONE, "", open ? AlertFilter.Order.STRONGEST : AlertFilter.Order.NEWEST);
+                open,
+                kind(kind),
+                partner,
+                AlertFilter.Assignee.ANYONE,
+                "",
+                open ? AlertFilter.Order.STRONGEST : AlertFilter.Order.NEWEST);
         return slice.list(
                 ListingAlerts.ROWS_MAX,
                 offset -> listing.list(filter, offset, ListingAlerts.ROWS_MAX),
@@ -58,9 +66,12 @@ public class AlertsResource {
     }
 
     private static Optional<AlertKind> kind(String name) {
-        Optional<AlertKind> kind = Stream.of(AlertKind.values()).filter(one -> one.name().equals(name)).findFirst();
+        Optional<AlertKind> kind = Stream.of(AlertKind.values())
+                .filter(one -> one.name().equals(name))
+                .findFirst();
         if (kind.isEmpty() && !name.isEmpty()) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"kind\" must be one of " + List.of(AlertKind.values()) + ".");
+            throw Requests.refuse(
+                    "FIELD_FORM", "The parameter \"kind\" must be one of " + List.of(AlertKind.values()) + ".");
         }
         return kind;
     }

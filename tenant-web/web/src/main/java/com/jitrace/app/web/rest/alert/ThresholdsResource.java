@@ -1,23 +1,23 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.channel.detection.ChoosingThresholds;
+import com.jitrace.app.channel.detection.ThresholdDryRun;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.Language;
-import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.organisation.account.Role;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
 
 /** The signed-in brand's thresholds for alerts, and their dry run. */
 @Path("thresholds")
@@ -26,14 +26,27 @@ import com.jitrace.app.consumer.scananalysis.Thresholds;
 @Allowed(Role.BRAND_ADMIN)
 public class ThresholdsResource {
     public record ThresholdValues(
-            @Schema(description = "From which a code is on the list; 10 up to amberPoints") int alertPoints,
-            @Schema(description = "From which consumers can be warned; 50 to 200") int amberPoints,
-            @Schema(description = "Whether only a person's mark turns a page red") boolean redByHand,
-            @Schema(description = "Items of a lot that were checked outside the territory; 1 to 1000") int divertedItems,
-            @Schema(description = "Their least share; 1 to 80") int divertedPercent) {
+            @Schema(description = "From which a code is on the list; 10 up to amberPoints")
+            int alertPoints,
+
+            @Schema(description = "From which consumers can be warned; 50 to 200")
+            int amberPoints,
+
+            @Schema(description = "Whether only a person's mark turns a page red")
+            boolean redByHand,
+
+            @Schema(description = "Items of a lot that were checked outside the territory; 1 to 1000")
+            int divertedItems,
+
+            @Schema(description = "Their least share; 1 to 80")
+            int divertedPercent) {
         static ThresholdValues of(Thresholds saved) {
             return new ThresholdValues(
-                    saved.alertPoints(), saved.amberPoints(), saved.redByHand(), saved.divertedItems(), saved.divertedPercent());
+                    saved.alertPoints(),
+                    saved.amberPoints(),
+                    saved.redByHand(),
+                    saved.divertedItems(),
+                    saved.divertedPercent());
         }
 
         Thresholds valid() {
@@ -41,7 +54,9 @@ public class ThresholdsResource {
             if (!thresholds.faults().isEmpty()) {
                 String field = thresholds.faults().getFirst();
                 throw Requests.refuse(
-                        "FIELD_FORM", "The field \"" + field + "\" is out of range. " + Texts.in(Language.ENGLISH).say("thresholds.range." + field));
+                        "FIELD_FORM",
+                        "The field \"" + field + "\" is out of range. "
+                                + Texts.in(Language.ENGLISH).say("thresholds.range." + field));
             }
             return thresholds;
         }
@@ -51,14 +66,26 @@ public class ThresholdsResource {
     public record ThresholdTrial(
             @Schema(description = "Released or sold so far") long items,
             long checkedItems,
-            @Schema(description = "Codes on the list; amber and red ones are among them") long alerts,
+
+            @Schema(description = "Codes on the list; amber and red ones are among them")
+            long alerts,
+
             long amber,
             long red,
             long divertedLots,
-            @Schema(description = "The alertPoints that at most one in a hundred items reached") int suggestedPoints,
-            @Schema(description = "The 20 codes with the most points") List<ScoredCode> highest) {}
 
-    public record ScoredCode(String batch, int item, int checks, long points, @Schema(description = "ALERT, AMBER or RED") String level) {}
+            @Schema(description = "The alertPoints that at most one in a hundred items reached")
+            int suggestedPoints,
+
+            @Schema(description = "The 20 codes with the most points")
+            List<ScoredCode> highest) {}
+
+    public record ScoredCode(
+            String batch,
+            int item,
+            int checks,
+            long points,
+            @Schema(description = "ALERT, AMBER or RED") String level) {}
 
     @Inject
     private ChoosingThresholds choosing;
@@ -93,7 +120,12 @@ public class ThresholdsResource {
                 run.divertedLots(),
                 run.suggestedPoints(),
                 run.highest().stream()
-                        .map(peak -> new ScoredCode(peak.ref(), peak.index(), peak.checks(), peak.wholePoints(), peak.level().name()))
+                        .map(peak -> new ScoredCode(
+                                peak.ref(),
+                                peak.index(),
+                                peak.checks(),
+                                peak.wholePoints(),
+                                peak.level().name()))
                         .toList());
     }
 }

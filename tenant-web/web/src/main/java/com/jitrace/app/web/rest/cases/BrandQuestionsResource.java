@@ -1,29 +1,26 @@
 package com.jitrace.app.web.rest.cases;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.channel.question.AnsweringBrands;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.channel.question.BrandQuestion;
 import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.question.AnsweringBrands;
+import com.jitrace.app.channel.question.BrandQuestion;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Slice;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import java.util.List;
 import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PathParam;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.organisation.account.Role;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.Slice;
-
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The questions that brands sent to the signed-in partner. */
 @Path("questions")
@@ -37,25 +34,48 @@ public class BrandQuestionsResource {
             @Schema(description = "The brand's name") String brand,
             String words,
             @Schema(description = "Milliseconds since 1970") long askedAt,
-            @Schema(description = "The product's name, or empty") String product,
-            @Schema(description = "The lot's label, or empty") String lot,
-            @Schema(description = "How many items it is about") int items,
-            @Schema(description = "Up to 200 ranges of these items") List<CaseItemRange> ranges,
-            @Schema(description = "Empty while the question is open") String answer) {
+
+            @Schema(description = "The product's name, or empty")
+            String product,
+
+            @Schema(description = "The lot's label, or empty")
+            String lot,
+
+            @Schema(description = "How many items it is about")
+            int items,
+
+            @Schema(description = "Up to 200 ranges of these items")
+            List<CaseItemRange> ranges,
+
+            @Schema(description = "Empty while the question is open")
+            String answer) {
         static ReceivedQuestion of(BrandQuestion question) {
             BrandQuestion.AskedGoods goods = question.goods();
-            return new ReceivedQuestion(question.id(), question.brand(), question.words(), question.askedAt(), goods.product(), goods.lot(), goods.items(),
-                    goods.lines().stream().map(CaseItemRange::of).toList(), question.answer());
+            return new ReceivedQuestion(
+                    question.id(),
+                    question.brand(),
+                    question.words(),
+                    question.askedAt(),
+                    goods.product(),
+                    goods.lot(),
+                    goods.items(),
+                    goods.lines().stream().map(CaseItemRange::of).toList(),
+                    question.answer());
         }
     }
 
-    public record QuestionReplyRequest(@Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words) {}
+    public record QuestionReplyRequest(
+            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            String words) {}
 
     @Inject
     private AnsweringBrands answering;
 
     @GET
-    @Operation(operationId = "listBrandQuestions", summary = "List the questions of brands", description = "The open ones first; 20 in an answer.")
+    @Operation(
+            operationId = "listBrandQuestions",
+            summary = "List the questions of brands",
+            description = "The open ones first; 20 in an answer.")
     @APIResponseSchema(value = ReceivedQuestion[].class, responseCode = "200")
     public Response all(@BeanParam Slice slice) {
         return slice.list(AnsweringBrands.ROWS_MAX, answering::all, ReceivedQuestion::of);

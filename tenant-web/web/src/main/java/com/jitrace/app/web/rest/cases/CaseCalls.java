@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.cases;
 
-import com.jitrace.app.web.rest.Answers;
-import java.util.Arrays;
 import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.text.Language;
-import java.util.List;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.ws.rs.core.Response;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
-import com.jitrace.app.text.Texts;
 
 /** Reads what requests about cases have in common, and turns an outcome into its problem. */
 final class CaseCalls {
@@ -23,7 +23,9 @@ final class CaseCalls {
     }
 
     static <E extends Enum<E>> E constant(Class<E> type, String field, String name) {
-        return Stream.of(type.getEnumConstants()).filter(one -> one.name().equals(name)).findFirst()
+        return Stream.of(type.getEnumConstants())
+                .filter(one -> one.name().equals(name))
+                .findFirst()
                 .orElseThrow(() -> Requests.wrongForm(field, "one of " + Arrays.toString(type.getEnumConstants())));
     }
 
@@ -34,6 +36,9 @@ final class CaseCalls {
         }
         return outcome == CaseOutcome.DONE
                 ? Response.noContent().build()
-                : Answers.refused(outcome.name(), "Nothing was stored", List.of(new Answers.Fault("", outcome.name(), outcome.in(Texts.in(Language.ENGLISH)))));
+                : Answers.refused(
+                        outcome.name(),
+                        "Nothing was stored",
+                        List.of(new Answers.Fault("", outcome.name(), outcome.in(Texts.in(Language.ENGLISH)))));
     }
 }

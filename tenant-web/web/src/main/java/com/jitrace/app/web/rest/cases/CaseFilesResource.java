@@ -1,41 +1,40 @@
 package com.jitrace.app.web.rest.cases;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.web.rest.AnswerLanguage;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.DayChecks;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseStep;
-import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.channel.evidence.EvidenceChoice;
-import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import com.jitrace.app.channel.casefacts.ItemLine;
-import java.util.List;
-import com.jitrace.app.channel.evidence.MakingEvidence;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import com.jitrace.app.channel.casework.ReadingCases;
+import com.jitrace.app.channel.evidence.EvidenceChoice;
+import com.jitrace.app.channel.evidence.MakingEvidence;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.rest.consumer.ReportsResource;
 import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.organisation.account.Role;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.Slice;
-import java.nio.charset.StandardCharsets;
-
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.jspecify.annotations.Nullable;
 
 /** What is known about an alert, and its evidence. */
 @Path("alerts")
@@ -48,15 +47,28 @@ public class CaseFilesResource {
     @Schema(description = "What people did about an alert")
     public record CaseAnswer(
             long alert,
-            @Schema(description = "The account that works on it, or empty") String assignee,
+
+            @Schema(description = "The account that works on it, or empty")
+            String assignee,
+
             @Schema(description = "Empty while it is open") String decision,
-            @Schema(description = "The decisions that fit this alert") List<CaseDecision> decisions,
+
+            @Schema(description = "The decisions that fit this alert")
+            List<CaseDecision> decisions,
+
             @Schema(description = "Oldest first") List<CaseStepAnswer> steps) {}
 
     public record CaseStepAnswer(
             CaseStep step,
-            @Schema(description = "A colleague's name, or the partner's") String who,
-            @Schema(description = "The assignee's or partner's name, the photo's SHA-256, the report's reference, the decision, or empty") String subject,
+
+            @Schema(description = "A colleague's name, or the partner's")
+            String who,
+
+            @Schema(
+                    description =
+                            "The assignee's or partner's name, the photo's SHA-256, the report's reference, the decision, or empty")
+            String subject,
+
             String words,
             @Schema(description = "Milliseconds since 1970") long at) {}
 
@@ -72,22 +84,37 @@ public class CaseFilesResource {
     public CaseAnswer one(@PathParam("id") String id) {
         CaseFile file = cases.find(CaseCalls.id(id)).orElseThrow(Requests::notFound);
         Alert alert = file.alert();
-        return new CaseAnswer(alert.id(), alert.assignee(), alert.decision(), CaseDecision.of(alert),
-                file.entries().stream().map(entry -> new CaseStepAnswer(entry.step(), entry.who(), entry.subject(), entry.words(), entry.at())).toList());
+        return new CaseAnswer(
+                alert.id(),
+                alert.assignee(),
+                alert.decision(),
+                CaseDecision.of(alert),
+                file.entries().stream()
+                        .map(entry -> new CaseStepAnswer(
+                                entry.step(), entry.who(), entry.subject(), entry.words(), entry.at()))
+                        .toList());
     }
 
     @GET
     @Path("{id}/items")
-    @Operation(operationId = "listCaseItems", summary = "List a case's items with units and shipments", description = "200 in an answer, 10,000 in all.")
+    @Operation(
+            operationId = "listCaseItems",
+            summary = "List a case's items with units and shipments",
+            description = "200 in an answer, 10,000 in all.")
     @APIResponseSchema(value = CaseItemRange[].class, responseCode = "200")
     public Response items(@PathParam("id") String id, @BeanParam Slice slice) {
-        List<ItemLine> lines = cases.of(CaseCalls.id(id), CaseFacts::items).orElseThrow(Requests::notFound).lines();
+        List<ItemLine> lines = cases.of(CaseCalls.id(id), CaseFacts::items)
+                .orElseThrow(Requests::notFound)
+                .lines();
         return slice.list(ROWS_MAX, offset -> lines.stream().skip(offset).toList(), CaseItemRange::of);
     }
 
     @GET
     @Path("{id}/items.csv")
-    @Operation(operationId = "downloadCaseItems", summary = "Download a case's items", description = "For people: items are counted from 1.")
+    @Operation(
+            operationId = "downloadCaseItems",
+            summary = "Download a case's items",
+            description = "For people: items are counted from 1.")
     @Produces({"text/csv", "application/json"})
     @APIResponse(responseCode = "200", description = "The items", content = @Content(mediaType = "text/csv"))
     public Response csv(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
@@ -97,7 +124,10 @@ public class CaseFilesResource {
 
     @GET
     @Path("{id}/checks")
-    @Operation(operationId = "listCaseChecks", summary = "List the checks of a case's items by day and place", description = "Newest first; 200 in an answer, 2,000 in all.")
+    @Operation(
+            operationId = "listCaseChecks",
+            summary = "List the checks of a case's items by day and place",
+            description = "Newest first; 200 in an answer, 2,000 in all.")
     @APIResponseSchema(value = ChecksOfDay[].class, responseCode = "200")
     public Response checks(@PathParam("id") String id, @BeanParam Slice slice) {
         List<DayChecks> days = cases.of(CaseCalls.id(id), CaseFacts::checks).orElseThrow(Requests::notFound);
@@ -106,10 +136,15 @@ public class CaseFilesResource {
 
     @GET
     @Path("{id}/reports")
-    @Operation(operationId = "listCaseReports", summary = "List a case's reports of consumers", description = "Newest first, 200 in an answer.")
+    @Operation(
+            operationId = "listCaseReports",
+            summary = "List a case's reports of consumers",
+            description = "Newest first, 200 in an answer.")
     @APIResponseSchema(value = ReportsResource.ConsumerReport[].class, responseCode = "200")
     public Response reports(@PathParam("id") String id, @BeanParam Slice slice) {
-        return slice.list(ROWS_MAX, offset -> cases.list(CaseCalls.id(id), offset, ROWS_MAX).orElseThrow(Requests::notFound),
+        return slice.list(
+                ROWS_MAX,
+                offset -> cases.list(CaseCalls.id(id), offset, ROWS_MAX).orElseThrow(Requests::notFound),
                 report -> ReportsResource.ConsumerReport.of(report, Optional.empty()));
     }
 
@@ -119,26 +154,44 @@ public class CaseFilesResource {
     @Produces({"image/jpeg", "application/json"})
     @APIResponse(responseCode = "200", description = "The photo", content = @Content(mediaType = "image/jpeg"))
     public Response photo(@PathParam("id") String id, @PathParam("sha256") String hash) {
-        return Response.ok(cases.one(CaseCalls.id(id), hash).orElseThrow(Requests::notFound).jpeg(), "image/jpeg").build();
+        return Response.ok(
+                        cases.one(CaseCalls.id(id), hash)
+                                .orElseThrow(Requests::notFound)
+                                .jpeg(),
+                        "image/jpeg")
+                .build();
     }
 
     @GET
     @Path("{id}/evidence")
-    @Operation(operationId = "downloadCaseEvidence", summary = "Download a case as a PDF with proofs", description = "It has only the photos and reports that the request names.")
+    @Operation(
+            operationId = "downloadCaseEvidence",
+            summary = "Download a case as a PDF with proofs",
+            description = "It has only the photos and reports that the request names.")
     @Produces({"application/pdf", "application/json"})
     @APIResponse(responseCode = "200", description = "The evidence", content = @Content(mediaType = "application/pdf"))
-    public Response pdf(@PathParam("id") String id, @BeanParam AnswerLanguage language,
+    public Response pdf(
+            @PathParam("id") String id,
+            @BeanParam AnswerLanguage language,
             @QueryParam("notes") @Parameter(description = "true adds the internal notes") @Nullable String notes,
-            @QueryParam("photo") @Parameter(description = "The SHA-256 of a photo; may be repeated") List<String> photos,
-            @QueryParam("report") @Parameter(description = "The id of a report; may be given 10 times") List<String> reports) {
+            @QueryParam("photo") @Parameter(description = "The SHA-256 of a photo; may be repeated")
+                    List<String> photos,
+            @QueryParam("report") @Parameter(description = "The id of a report; may be given 10 times")
+                    List<String> reports) {
         if (reports.size() > EvidenceChoice.REPORTS_MAX) {
             throw Requests.refuse("REPORTS", "A PDF has at most " + EvidenceChoice.REPORTS_MAX + " reports.");
         }
         EvidenceChoice choice = new EvidenceChoice(language.chosen(), "true".equals(notes), photos, reports);
-        return download(evidence.read(CaseCalls.id(id), choice).orElseThrow(Requests::notFound), "application/pdf", "case-" + id + ".pdf");
+        return download(
+                evidence.read(CaseCalls.id(id), choice).orElseThrow(Requests::notFound),
+                "application/pdf",
+                "case-" + id + ".pdf");
     }
 
     private static Response download(byte[] content, String type, String name) {
-        return Response.ok(content, type).header("Content-Disposition", "attachment; filename=\"" + name + "\"").header("Cache-Control", "no-store").build();
+        return Response.ok(content, type)
+                .header("Content-Disposition", "attachment; filename=\"" + name + "\"")
+                .header("Cache-Control", "no-store")
+                .build();
     }
 }

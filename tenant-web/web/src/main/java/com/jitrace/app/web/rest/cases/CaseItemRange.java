@@ -11,19 +11,43 @@ public record CaseItemRange(
         String batch,
         @Schema(description = "Counted from 0") int first,
         @Schema(description = "Included") int last,
-        @Schema(description = "SSCC or id of their case, or empty") String caseNumber,
+
+        @Schema(description = "SSCC or id of their case, or empty")
+        String caseNumber,
+
         @Schema(description = "The same for the pallet") String palletNumber,
-        @Schema(description = "When they were shipped to their holder, in milliseconds since 1970") Optional<Long> shippedAt,
+
+        @Schema(description = "When they were shipped to their holder, in milliseconds since 1970")
+        Optional<Long> shippedAt,
+
         @Schema(description = "Who shipped them, or empty") String sender,
-        @Schema(description = "Who has them by the record, if that is not the alert's partner; or empty") String holder,
-        @Schema(description = "ISO 3166-2 regions that consumers or the partner named") List<String> places,
-        @Schema(description = "Regions guessed from network addresses") List<String> guessedPlaces) {
+
+        @Schema(description = "Who has them by the record, if that is not the alert's partner; or empty")
+        String holder,
+
+        @Schema(description = "ISO 3166-2 regions that consumers or the partner named")
+        List<String> places,
+
+        @Schema(description = "Regions guessed from network addresses")
+        List<String> guessedPlaces) {
     static CaseItemRange of(ItemLine line) {
-        return new CaseItemRange(line.items().ref(), line.items().first(), line.items().last(), line.caseNumber(), line.palletNumber(),
-                Optional.of(line.shipment().at()).filter(at -> at > 0), line.shipment().sender(), line.holder(), regions(line, false), regions(line, true));
+        return new CaseItemRange(
+                line.items().ref(),
+                line.items().first(),
+                line.items().last(),
+                line.caseNumber(),
+                line.palletNumber(),
+                Optional.of(line.shipment().at()).filter(at -> at > 0),
+                line.shipment().sender(),
+                line.holder(),
+                regions(line, false),
+                regions(line, true));
     }
 
     private static List<String> regions(ItemLine line, boolean guessed) {
-        return line.places().stream().filter(place -> place.guessed() == guessed).map(CheckPlace::region).toList();
+        return line.places().stream()
+                .filter(place -> place.guessed() == guessed)
+                .map(CheckPlace::region)
+                .toList();
     }
 }

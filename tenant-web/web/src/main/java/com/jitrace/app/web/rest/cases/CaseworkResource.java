@@ -1,30 +1,28 @@
 package com.jitrace.app.web.rest.cases;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.channel.question.AskingPartners;
-import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseEntry;
-import jakarta.ws.rs.Consumes;
 import com.jitrace.app.channel.casework.DecidingCases;
-import jakarta.inject.Inject;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.organisation.account.Role;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import com.jitrace.app.channel.casework.WorkingOnCases;
-
+import com.jitrace.app.channel.question.AskingPartners;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.jspecify.annotations.Nullable;
 
 /** Work on the alerts of the signed-in brand. */
 @Path("alerts")
@@ -32,15 +30,30 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class CaseworkResource {
-    public record CaseAssignmentRequest(@Schema(description = "A colleague's account, or empty for nobody") String account) {}
+    public record CaseAssignmentRequest(
+            @Schema(description = "A colleague's account, or empty for nobody")
+            String account) {}
 
-    public record CaseNoteRequest(@Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words) {}
+    public record CaseNoteRequest(
+            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            String words) {}
 
-    public record CaseReportRequest(@Schema(description = "The id or the reference of a consumer's report") String report) {}
+    public record CaseReportRequest(
+            @Schema(description = "The id or the reference of a consumer's report")
+            String report) {}
 
-    public record CaseQuestionRequest(@Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words, @Schema(description = "True sends the partner its items, with units and places") boolean withItems) {}
+    public record CaseQuestionRequest(
+            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            String words,
 
-    public record CaseDecisionRequest(@Schema(implementation = CaseDecision.class) String decision, @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words) {}
+            @Schema(description = "True sends the partner its items, with units and places")
+            boolean withItems) {}
+
+    public record CaseDecisionRequest(
+            @Schema(implementation = CaseDecision.class) String decision,
+
+            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            String words) {}
 
     @Inject
     private WorkingOnCases working;
@@ -73,9 +86,15 @@ public class CaseworkResource {
     @Path("{id}/photos")
     @Consumes("*/*")
     @BodyLimit(mebibytes = 10)
-    @Operation(operationId = "addCasePhoto", summary = "Add a photo to a case", description = "JPEG, PNG or WebP of up to 8 MB. Only its pixels are kept.")
+    @Operation(
+            operationId = "addCasePhoto",
+            summary = "Add a photo to a case",
+            description = "JPEG, PNG or WebP of up to 8 MB. Only its pixels are kept.")
     @APIResponse(responseCode = "204", description = "Stored")
-    public Response photo(@PathParam("id") String id, @QueryParam("caption") @Parameter(description = "Up to 200 characters") @Nullable String caption, byte[] upload) {
+    public Response photo(
+            @PathParam("id") String id,
+            @QueryParam("caption") @Parameter(description = "Up to 200 characters") @Nullable String caption,
+            byte[] upload) {
         return CaseCalls.answer(working.addPhoto(CaseCalls.id(id), upload, Objects.toString(caption, "")));
     }
 
@@ -91,7 +110,10 @@ public class CaseworkResource {
     @POST
     @Path("{id}/questions")
     @Consumes("application/json")
-    @Operation(operationId = "askCasePartner", summary = "Ask the partner of a case", description = "A further question can follow its answer.")
+    @Operation(
+            operationId = "askCasePartner",
+            summary = "Ask the partner of a case",
+            description = "A further question can follow its answer.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response ask(@PathParam("id") String id, CaseQuestionRequest request) {
         return CaseCalls.answer(asking.ask(CaseCalls.id(id), request.words(), request.withItems()));
@@ -100,9 +122,15 @@ public class CaseworkResource {
     @POST
     @Path("{id}/decisions")
     @Consumes("application/json")
-    @Operation(operationId = "decideCase", summary = "Decide a case", description = "A decision about one code also marks it. A second decision is refused with ALREADY_DECIDED.")
+    @Operation(
+            operationId = "decideCase",
+            summary = "Decide a case",
+            description = "A decision about one code also marks it. A second decision is refused with ALREADY_DECIDED.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response decide(@PathParam("id") String id, CaseDecisionRequest request) {
-        return CaseCalls.answer(deciding.decide(CaseCalls.id(id), CaseCalls.constant(CaseDecision.class, "decision", request.decision()), request.words()));
+        return CaseCalls.answer(deciding.decide(
+                CaseCalls.id(id),
+                CaseCalls.constant(CaseDecision.class, "decision", request.decision()),
+                request.words()));
     }
 }

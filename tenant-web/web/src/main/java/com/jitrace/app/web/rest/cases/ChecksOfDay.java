@@ -7,9 +7,13 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record ChecksOfDay(
         @Schema(description = "Like 2026-11-25, in UTC") String day,
         @Schema(description = "ISO 3166-2, or empty") String region,
-        @Schema(description = "Whether the region is guessed from the network address") boolean guessed,
+
+        @Schema(description = "Whether the region is guessed from the network address")
+        boolean guessed,
+
         int checks) {
     static ChecksOfDay of(DayChecks day) {
-        return new ChecksOfDay(day.day().toString(), day.place().region(), day.place().guessed(), day.checks());
+        return new ChecksOfDay(
+                day.day().toString(), day.place().region(), day.place().guessed(), day.checks());
     }
 }

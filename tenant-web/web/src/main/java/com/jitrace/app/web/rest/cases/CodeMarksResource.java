@@ -1,31 +1,29 @@
 package com.jitrace.app.web.rest.cases;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.channel.casework.CaseEntry;
-import jakarta.ws.rs.Consumes;
 import com.jitrace.app.channel.casework.DecidingCases;
-import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import java.util.List;
-import com.jitrace.app.consumer.scananalysis.Mark;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.QueryParam;
 import com.jitrace.app.channel.casework.ReadingCodeChecks;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-
+import com.jitrace.app.web.rest.Requests;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.jspecify.annotations.Nullable;
 
 /** What the signed-in brand says about single codes. */
 @Path("marks")
@@ -35,9 +33,20 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 public class CodeMarksResource {
     private static final String ITEM = "An item: its code, link or name like 7F3KQ/12";
 
-    public record CodeMarkRequest(@Schema(description = ITEM) String item, @Schema(implementation = Mark.class) String mark, @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters") String words) {}
+    public record CodeMarkRequest(
+            @Schema(description = ITEM) String item,
+            @Schema(implementation = CodeMark.class) String mark,
 
-    public record CodeMarkAnswer(Mark mark, int checks, @Schema(description = "Newest first") List<ChecksOfDay> days, @Schema(description = "The alerts about this item alone, newest first") List<Long> alerts) {}
+            @Schema(description = "1 to " + CaseEntry.WORDS_CHARACTERS_MAX + " characters")
+            String words) {}
+
+    public record CodeMarkAnswer(
+            CodeMark mark,
+            int checks,
+            @Schema(description = "Newest first") List<ChecksOfDay> days,
+
+            @Schema(description = "The alerts about this item alone, newest first")
+            List<Long> alerts) {}
 
     @Inject
     private ReadingCodeChecks codes;
@@ -48,16 +57,27 @@ public class CodeMarksResource {
     @GET
     @Operation(operationId = "getCodeMark", summary = "Get a code's mark, checks and alerts")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public CodeMarkAnswer one(@QueryParam("item") @Parameter(required = true, description = ITEM) @Nullable String item) {
-        ReadingCodeChecks.CodeChecks code = codes.find(Requests.text(Optional.ofNullable(item), "item")).orElseThrow(Requests::notFound);
-        return new CodeMarkAnswer(code.history().mark(), code.history().checks(), code.days().stream().map(ChecksOfDay::of).toList(), code.alerts().stream().map(Alert::id).toList());
+    public CodeMarkAnswer one(
+            @QueryParam("item") @Parameter(required = true, description = ITEM) @Nullable String item) {
+        ReadingCodeChecks.CodeChecks code =
+                codes.find(Requests.text(Optional.ofNullable(item), "item")).orElseThrow(Requests::notFound);
+        return new CodeMarkAnswer(
+                code.history().mark(),
+                code.history().checks(),
+                code.days().stream().map(ChecksOfDay::of).toList(),
+                code.alerts().stream().map(Alert::id).toList());
     }
 
     @POST
     @Consumes("application/json")
-    @Operation(operationId = "markCode", summary = "Set, change or lift the mark of a code", description = "The consumer's page follows at once. NONE lifts the mark; any other decides the open alerts about the code's checks.")
+    @Operation(
+            operationId = "markCode",
+            summary = "Set, change or lift the mark of a code",
+            description =
+                    "The consumer's page follows at once. NONE lifts the mark; any other decides the open alerts about the code's checks.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response mark(CodeMarkRequest request) {
-        return CaseCalls.answer(deciding.mark(request.item(), CaseCalls.constant(Mark.class, "mark", request.mark()), request.words()));
+        return CaseCalls.answer(deciding.mark(
+                request.item(), CaseCalls.constant(CodeMark.class, "mark", request.mark()), request.words()));
     }
 }

@@ -1,7 +1,5 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.security.address.RegionSources;
-
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
@@ -15,6 +13,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.app.web.security.address.RegionSources;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -120,7 +119,8 @@ public class ItemsResource {
                 address.namedGtin(),
                 address.serial(),
                 region,
-                Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader).withGuess(RegionSources.guess(http)));
+                Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
+                        .withGuess(RegionSources.guess(http)));
         Verdict verdict = answer.verdict();
         if (verdict.state() == State.UNKNOWN) {
             guesses.unknownCode(address.serial());

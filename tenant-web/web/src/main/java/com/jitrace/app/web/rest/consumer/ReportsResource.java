@@ -1,13 +1,8 @@
 package com.jitrace.app.web.rest.consumer;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import jakarta.ws.rs.QueryParam;
-import com.jitrace.app.consumer.report.ReportFilter;
-
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ReportFilter;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.report.ReportWords;
@@ -24,13 +19,17 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.jspecify.annotations.Nullable;
 
 /** Consumers' reports to the signed-in organisation. */
 @Path("reports")
@@ -99,10 +98,15 @@ public class ReportsResource {
             Optional<String> answer) {}
 
     public record ReportClosingRequest(
-            @Schema(description = "Ids of up to " + HandlingReports.CLOSED_REPORTS_MAX + " reports") List<String> reports,
-            @Schema(description = "For the consumers; 1 to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters") String answer) {}
+            @Schema(description = "Ids of up to " + HandlingReports.CLOSED_REPORTS_MAX + " reports")
+            List<String> reports,
 
-    public record ReportClosing(@Schema(description = "Unknown and closed reports are not counted") int closed) {}
+            @Schema(description = "For the consumers; 1 to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters")
+            String answer) {}
+
+    public record ReportClosing(
+            @Schema(description = "Unknown and closed reports are not counted")
+            int closed) {}
 
     @Inject
     private HandlingReports handling;
@@ -113,19 +117,33 @@ public class ReportsResource {
             summary = "List consumers' reports",
             description = "Newest first, 200 in an answer.")
     @APIResponseSchema(value = ConsumerReport[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice,
+    public Response all(
+            @BeanParam Slice slice,
             @QueryParam("status") @Parameter(description = "NEW, OPEN or CLOSED") @Nullable String status,
             @QueryParam("kind") @Parameter(description = "The kind of report, like COPIED") @Nullable String kind,
             @QueryParam("product") @Parameter(description = "A product's id") @Nullable String product,
-            @QueryParam("q") @Parameter(description = "A reference, or a part of the code, the words, the shop, the city or the product's name") @Nullable String text) {
-        if (status != null && Arrays.stream(ReportStatus.values()).noneMatch(one -> one.name().equals(status))) {
+            @QueryParam("q")
+                    @Parameter(
+                            description =
+                                    "A reference, or a part of the code, the words, the shop, the city or the product's name")
+                    @Nullable
+                    String text) {
+        if (status != null
+                && Arrays.stream(ReportStatus.values())
+                        .noneMatch(one -> one.name().equals(status))) {
             throw Requests.refuse("STATUS", "The status is NEW, OPEN or CLOSED.");
         } else if (kind != null && ReportKind.named(kind).isEmpty()) {
             throw Requests.refuse("KIND", "The kind is one of " + Arrays.toString(ReportKind.values()) + ".");
         }
-        ReportFilter filter = new ReportFilter(Objects.toString(status, ""), Objects.toString(kind, ""), Objects.toString(product, ""), Objects.toString(text, ""));
+        ReportFilter filter = new ReportFilter(
+                Objects.toString(status, ""),
+                Objects.toString(kind, ""),
+                Objects.toString(product, ""),
+                Objects.toString(text, ""));
         return slice.list(
-                HandlingReports.ROWS_MAX, offset -> handling.all(filter, offset), report -> ConsumerReport.of(report, Optional.empty()));
+                HandlingReports.ROWS_MAX,
+                offset -> handling.all(filter, offset),
+                report -> ConsumerReport.of(report, Optional.empty()));
     }
 
     @GET
@@ -139,10 +157,17 @@ public class ReportsResource {
     @Path("closings")
     @Consumes("application/json")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
-    @Operation(operationId = "closeConsumerReports", summary = "Close many reports with one answer", description = "Closing deletes the consumers' contact data. A report that is closed already keeps its answer.")
+    @Operation(
+            operationId = "closeConsumerReports",
+            summary = "Close many reports with one answer",
+            description =
+                    "Closing deletes the consumers' contact data. A report that is closed already keeps its answer.")
     public ReportClosing close(ReportClosingRequest request) {
-        return new ReportClosing(handling.close(request.reports(), request.answer()).orElseThrow(() -> Requests.refuse("ANSWER",
-                "Send at most " + HandlingReports.CLOSED_REPORTS_MAX + " reports, and an answer of 1 to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters.")));
+        return new ReportClosing(handling.close(request.reports(), request.answer())
+                .orElseThrow(() -> Requests.refuse(
+                        "ANSWER",
+                        "Send at most " + HandlingReports.CLOSED_REPORTS_MAX + " reports, and an answer of 1 to "
+                                + HandlingReports.ANSWER_CHARACTERS_MAX + " characters.")));
     }
 
     @POST

@@ -1,24 +1,23 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ReadingChannels;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import jakarta.ws.rs.QueryParam;
-import com.jitrace.app.channel.flow.ReadingChannels;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.organisation.account.Role;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.web.rest.Slice;
-
-import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** Where the brand's goods are checked, and which have left their partner's territory. */
 @Path("channels")
@@ -57,14 +56,17 @@ public class ChannelsResource {
         ChannelFilter filter() {
             int period = Slice.number("days", days, 1);
             if (period > ChannelFilter.DAYS_MAX) {
-                throw Requests.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + ChannelFilter.DAYS_MAX + ".");
+                throw Requests.refuse(
+                        "FIELD_FORM", "The parameter \"days\" must be at most " + ChannelFilter.DAYS_MAX + ".");
             }
             return new ChannelFilter(period, product, partner, place);
         }
     }
 
     public record ChannelPlaceRow(
-            @Schema(description = "ISO 3166-2; empty for checks without a place") String place,
+            @Schema(description = "ISO 3166-2; empty for checks without a place")
+            String place,
+
             @Schema(description = CHECKS) long checks,
             @Schema(description = NAMED) long named,
             @Schema(description = GUESSED) long guessed,
@@ -72,8 +74,12 @@ public class ChannelsResource {
             @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
 
     public record ChannelFlowRow(
-            @Schema(description = "The region where the items were last recorded; empty if the record names none") String from,
-            @Schema(description = "The region where they were checked") String to,
+            @Schema(description = "The region where the items were last recorded; empty if the record names none")
+            String from,
+
+            @Schema(description = "The region where they were checked")
+            String to,
+
             @Schema(description = OUTSIDE) long outside,
             @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
 
@@ -82,8 +88,13 @@ public class ChannelsResource {
             String name,
             @Schema(description = OUTSIDE) long outside,
             @Schema(description = OUTSIDE_GUESSED) long outsideGuessed,
-            @Schema(description = "Its unsold items that were checked with a place, anywhere") long placedItems,
-            @Schema(description = "Up to three regions outside its territory, the one with most items first") List<String> topPlaces,
+
+            @Schema(description = "Its unsold items that were checked with a place, anywhere")
+            long placedItems,
+
+            @Schema(description = "Up to three regions outside its territory, the one with most items first")
+            List<String> topPlaces,
+
             long openAlerts) {}
 
     public record ChannelDayRow(
@@ -102,8 +113,13 @@ public class ChannelsResource {
     @Operation(operationId = "getChannelPlaces", summary = "Sum up checks by region")
     public List<ChannelPlaceRow> places(@BeanParam ChannelParameters asked) {
         return channels.places(asked.filter()).stream()
-                .map(sum -> new ChannelPlaceRow(sum.place(), sum.checks().all(), sum.checks().named(), sum.checks().guessed(),
-                        sum.outside().items(), sum.outside().guessed()))
+                .map(sum -> new ChannelPlaceRow(
+                        sum.place(),
+                        sum.checks().all(),
+                        sum.checks().named(),
+                        sum.checks().guessed(),
+                        sum.outside().items(),
+                        sum.outside().guessed()))
                 .toList();
     }
 
@@ -112,7 +128,11 @@ public class ChannelsResource {
     @Operation(operationId = "getChannelFlows", summary = "Sum up diverted items by their way")
     public List<ChannelFlowRow> flows(@BeanParam ChannelParameters asked) {
         return channels.flows(asked.filter()).stream()
-                .map(flow -> new ChannelFlowRow(flow.from(), flow.to(), flow.outside().items(), flow.outside().guessed()))
+                .map(flow -> new ChannelFlowRow(
+                        flow.from(),
+                        flow.to(),
+                        flow.outside().items(),
+                        flow.outside().guessed()))
                 .toList();
     }
 
@@ -121,8 +141,14 @@ public class ChannelsResource {
     @Operation(operationId = "getChannelPartners", summary = "Rank partners by diverted items")
     public List<ChannelPartnerRow> partners(@BeanParam ChannelParameters asked) {
         return channels.partners(asked.filter()).stream()
-                .map(rank -> new ChannelPartnerRow(rank.party(), rank.name(), rank.outside().items(), rank.outside().guessed(),
-                        rank.placedItems(), rank.topPlaces(), rank.openAlerts()))
+                .map(rank -> new ChannelPartnerRow(
+                        rank.party(),
+                        rank.name(),
+                        rank.outside().items(),
+                        rank.outside().guessed(),
+                        rank.placedItems(),
+                        rank.topPlaces(),
+                        rank.openAlerts()))
                 .toList();
     }
 
@@ -131,8 +157,13 @@ public class ChannelsResource {
     @Operation(operationId = "getChannelDays", summary = "Sum up checks by day")
     public List<ChannelDayRow> days(@BeanParam ChannelParameters asked) {
         return channels.days(asked.filter()).stream()
-                .map(sum -> new ChannelDayRow(sum.day().toString(), sum.checks().all(), sum.checks().named(), sum.checks().guessed(),
-                        sum.outside().items(), sum.outside().guessed()))
+                .map(sum -> new ChannelDayRow(
+                        sum.day().toString(),
+                        sum.checks().all(),
+                        sum.checks().named(),
+                        sum.checks().guessed(),
+                        sum.outside().items(),
+                        sum.outside().guessed()))
                 .toList();
     }
 }

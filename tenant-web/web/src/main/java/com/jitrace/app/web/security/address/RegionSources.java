@@ -4,12 +4,11 @@ import com.jitrace.app.geo.AddressDatabase;
 import com.jitrace.app.geo.AddressPlace;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.io.UncheckedIOException;
-
-import java.nio.file.Path;
 
 /**
  * What the operator has named for guessing a client's region.
@@ -29,7 +28,8 @@ public record RegionSources(List<String> headers, Optional<AddressDatabase> data
 
     /** Reads the settings JITRACE_REGION_HEADERS and JITRACE_ADDRESS_DATABASE, and opens the file. */
     public static RegionSources read(Optional<String> headers, Optional<String> file) {
-        List<String> names = headers.map(list -> List.of(list.strip().split("\\s*,\\s*", -1))).orElse(List.of());
+        List<String> names = headers.map(list -> List.of(list.strip().split("\\s*,\\s*", -1)))
+                .orElse(List.of());
         if (names.size() > 2 || !names.stream().allMatch(name -> name.matches("[A-Za-z0-9-]+"))) {
             throw new IllegalArgumentException("JITRACE_REGION_HEADERS must name one header, like X-Region, or those of"
                     + " country and region, like CF-IPCountry,CF-Region-Code");
@@ -61,7 +61,8 @@ public record RegionSources(List<String> headers, Optional<AddressDatabase> data
     }
 
     private Optional<String> named(HttpServletRequest request, TrustedProxies proxies) {
-        if (headers.isEmpty() || ClientAddress.peer(request).filter(proxies::trusts).isEmpty()) {
+        if (headers.isEmpty()
+                || ClientAddress.peer(request).filter(proxies::trusts).isEmpty()) {
             return Optional.empty();
         }
         String country = headers.size() == 2 ? value(request, headers.getFirst()) : "";
@@ -75,6 +76,7 @@ public record RegionSources(List<String> headers, Optional<AddressDatabase> data
     }
 
     private Optional<String> lookedUp(HttpServletRequest request) {
-        return database.flatMap(file -> IpNetwork.address(ClientAddress.of(request)).flatMap(file::region));
+        return database.flatMap(
+                file -> IpNetwork.address(ClientAddress.of(request)).flatMap(file::region));
     }
 }

@@ -2,10 +2,9 @@ package com.jitrace.app.web.security.address;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
-import java.util.logging.Logger;
 import java.util.Optional;
-
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
 
 /** Tells the operator, once after each start, of a proxy in the own network that JITRACE_PROXIES does not name. */
 public final class UnlistedProxyWarning {
@@ -24,7 +23,8 @@ public final class UnlistedProxyWarning {
         if (given.get() || (request.getHeader("X-Forwarded-For") == null && request.getHeader("Forwarded") == null)) {
             return false;
         }
-        Optional<InetAddress> unlisted = ClientAddress.peer(request).filter(peer -> isLocal(peer) && !proxies.trusts(peer));
+        Optional<InetAddress> unlisted =
+                ClientAddress.peer(request).filter(peer -> isLocal(peer) && !proxies.trusts(peer));
         if (unlisted.isEmpty() || given.getAndSet(true)) {
             return false;
         }

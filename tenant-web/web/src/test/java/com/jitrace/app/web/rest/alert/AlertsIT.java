@@ -1,31 +1,33 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.channel.alert.Alerts;
-import java.util.concurrent.atomic.AtomicInteger;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import jakarta.json.JsonObject;
-import java.util.List;
-import java.util.Optional;
-import com.jitrace.app.web.testing.Reply;
-import org.junit.jupiter.api.Test;
-import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.channel.detection.WatchingShipments;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.detection.WatchingShipments;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** A brand's bad month: each trouble raises an alert that names the partner, and honest buyers raise none. */
 class AlertsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String SICHUAN = "CN-SC";
     private static final String GUANGDONG = "CN-GD";
-    private static final List<String> PROVINCES = List.of(SICHUAN, GUANGDONG, "CN-BJ", "CN-SH", "CN-ZJ", "CN-JS", "CN-HN", "CN-FJ");
+    private static final List<String> PROVINCES =
+            List.of(SICHUAN, GUANGDONG, "CN-BJ", "CN-SH", "CN-ZJ", "CN-JS", "CN-HN", "CN-FJ");
     private static final TestBrand BRAND = TestBrand.fresh("Baijiu");
     private static final TestPartner WEST = distributor("Sichuan trade", SICHUAN);
     private static final TestPartner SOUTH = distributor("Guangdong trade", GUANGDONG);
@@ -48,14 +50,25 @@ class AlertsIT {
         IntStream.range(2, 30).forEach(i -> check(bottles, i, GUANGDONG));
 
         JsonObject alert = only("DIVERSION", WEST);
-        assertThat(alert.getString("what")).isEqualTo("30 items of " + WEST.organisation.name() + " were checked in Guangdong, China.");
+        assertThat(alert.getString("what"))
+                .isEqualTo("30 items of " + WEST.organisation.name() + " were checked in Guangdong, China.");
         assertThat(alert.getString("strength")).isEqualTo("STRONG");
-        assertThat(BRAND.user.read("alerts/" + alert.getInt("id") + "?lang=zh-CN").getString("title")).isEqualTo("疑似窜货");
+        assertThat(BRAND.user
+                        .read("alerts/" + alert.getInt("id") + "?lang=zh-CN")
+                        .getString("title"))
+                .isEqualTo("疑似窜货");
         assertThat(notices(alert)).hasSize(1);
 
-        SOUTH.distributor.with("Idempotency-Key", "till-1").post("sales", Body.codes(bottles.code(31)).in(GUANGDONG)).expect(422);
-        SOUTH.distributor.post("receipts/comparisons", Body.codes(bottles.code(32), bottles.code(33))).expect(200);
-        WEST.distributor.post("receipts", Body.codes(bottles.code(34)).in(SICHUAN)).expect(422);
+        SOUTH.distributor
+                .with("Idempotency-Key", "till-1")
+                .post("sales", Body.codes(bottles.code(31)).in(GUANGDONG))
+                .expect(422);
+        SOUTH.distributor
+                .post("receipts/comparisons", Body.codes(bottles.code(32), bottles.code(33)))
+                .expect(200);
+        WEST.distributor
+                .post("receipts", Body.codes(bottles.code(34)).in(SICHUAN))
+                .expect(422);
 
         JsonObject attempt = only("REFUSED_ATTEMPT", SOUTH);
         assertThat(attempt.getInt("items")).isEqualTo(3);
@@ -106,7 +119,14 @@ class AlertsIT {
         Batch bottles = BRAND.released(product, 6);
         SOUTH.expects(bottles.all());
 
-        SOUTH.distributor.post("receipts", Body.codes().and("count", true).and("missing", List.of(bottles.ref() + " 0-5")).in(GUANGDONG)).expect(200);
+        SOUTH.distributor
+                .post(
+                        "receipts",
+                        Body.codes()
+                                .and("count", true)
+                                .and("missing", List.of(bottles.ref() + " 0-5"))
+                                .in(GUANGDONG))
+                .expect(200);
         assertThat(only("NOT_ARRIVED", SOUTH).getInt("items")).isEqualTo(6);
         check(bottles, 0, "");
         assertThat(only("MISSING_GOODS_CHECKED", SOUTH).getString("strength")).isEqualTo("STRONG");
@@ -169,14 +189,19 @@ class AlertsIT {
     @Test
     void aDryRunChangesNothingAndSavedThresholdsHold() {
         Batch bottles = atWest(2);
-        Body keen = Body.of("alertPoints", 15).and("amberPoints", 50).and("redByHand", false).and("divertedItems", 3).and("divertedPercent", 20);
+        Body keen = Body.of("alertPoints", 15)
+                .and("amberPoints", 50)
+                .and("redByHand", false)
+                .and("divertedItems", 3)
+                .and("divertedPercent", 20);
         Body usual = keen.and("alertPoints", 35);
         IntStream.range(0, 3).forEach(i -> check(bottles, 0, ""));
 
         assertThat(triedBatches(keen)).contains(bottles.ref());
         assertThat(triedBatches(usual)).doesNotContain(bottles.ref());
         assertThat(BRAND.user.read("thresholds")).isEqualTo(usual.json());
-        assertThat(BRAND.admin.post("thresholds", keen.and("amberPoints", 45)).text()).contains("amberPoints", "from 50 to 200");
+        assertThat(BRAND.admin.post("thresholds", keen.and("amberPoints", 45)).text())
+                .contains("amberPoints", "from 50 to 200");
         BRAND.user.post("thresholds", keen).expect(403);
 
         BRAND.admin.post("thresholds", keen).expect(200);
@@ -186,7 +211,9 @@ class AlertsIT {
         int id = only("COPY", WEST).getInt("id");
         pass(Duration.ofDays(61));
         review();
-        assertThat(BRAND.user.read("alerts/" + id).getString("decision")).as("a weak alert fades").isEqualTo("ENDED");
+        assertThat(BRAND.user.read("alerts/" + id).getString("decision"))
+                .as("a weak alert fades")
+                .isEqualTo("ENDED");
     }
 
     @Test
@@ -196,11 +223,14 @@ class AlertsIT {
         assertThat(alerts()).hasSize(1);
 
         WEST.distributor.get("alerts").expect(403);
-        assertThat(TestBrand.shared().admin.list("alerts")).noneMatch(alert -> alert.getString("product").equals(product));
+        assertThat(TestBrand.shared().admin.list("alerts"))
+                .noneMatch(alert -> alert.getString("product").equals(product));
     }
 
     private List<String> triedBatches(Body thresholds) {
-        return BRAND.admin.post("thresholds/dry-runs", thresholds).expect(200).rows("highest").stream().map(code -> code.getString("batch")).toList();
+        return BRAND.admin.post("thresholds/dry-runs", thresholds).expect(200).rows("highest").stream()
+                .map(code -> code.getString("batch"))
+                .toList();
     }
 
     private Batch atWest(int count) {
@@ -211,7 +241,8 @@ class AlertsIT {
     }
 
     private static Visit phone() {
-        return new Visit("2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
+        return new Visit(
+                "2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
     }
 
     private static void check(Batch batch, int index, String region) {
@@ -219,7 +250,13 @@ class AlertsIT {
     }
 
     private static void check(Batch batch, int index, String region, Visit visit) {
-        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), Optional.of(region).filter(named -> !named.isEmpty()), visit);
+        APPLICATION
+                .the(Verifying.class)
+                .check(
+                        Optional.empty(),
+                        batch.code(index),
+                        Optional.of(region).filter(named -> !named.isEmpty()),
+                        visit);
     }
 
     private static void pass(Duration time) {
@@ -235,11 +272,15 @@ class AlertsIT {
     /** The open alerts about this test's product. */
     private List<JsonObject> alerts() {
         APPLICATION.deliverEvents();
-        return BRAND.user.list("alerts").stream().filter(alert -> alert.getString("product").equals(product)).toList();
+        return BRAND.user.list("alerts").stream()
+                .filter(alert -> alert.getString("product").equals(product))
+                .toList();
     }
 
     private JsonObject only(String kind, TestPartner partner) {
-        List<JsonObject> found = alerts().stream().filter(alert -> alert.getString("kind").equals(kind)).toList();
+        List<JsonObject> found = alerts().stream()
+                .filter(alert -> alert.getString("kind").equals(kind))
+                .toList();
         assertThat(found).as("%s among %s", kind, alerts()).hasSize(1);
         assertThat(found.getFirst().getString("partner")).isEqualTo(partner.party);
         assertThat(found.getFirst().getString("what")).contains(partner.organisation.name());
@@ -247,10 +288,14 @@ class AlertsIT {
     }
 
     private static List<String> reasons(JsonObject alert) {
-        return Reply.rows(alert, "reasons").stream().map(reason -> reason.getString("text")).toList();
+        return Reply.rows(alert, "reasons").stream()
+                .map(reason -> reason.getString("text"))
+                .toList();
     }
 
     private static List<JsonObject> notices(JsonObject alert) {
-        return BRAND.user.list("notices").stream().filter(notice -> notice.getString("link").endsWith("?id=" + alert.getInt("id"))).toList();
+        return BRAND.user.list("notices").stream()
+                .filter(notice -> notice.getString("link").endsWith("?id=" + alert.getInt("id")))
+                .toList();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
 /** What the brand has said about a code's checks. */
-public enum Mark {
+public enum CodeMark {
     NONE,
     /** The code is on more than one item. */
     COPIED,

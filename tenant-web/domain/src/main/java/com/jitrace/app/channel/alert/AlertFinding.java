@@ -9,7 +9,7 @@ import java.util.List;
  * @param partner the party that the brand can ask, or ""
  * @param reasons in the order in which they are shown
  */
-public record Finding(
+public record AlertFinding(
         AlertKind kind,
         String subject,
         Strength strength,
@@ -53,7 +53,7 @@ public record Finding(
         }
     }
 
-    public Finding {
+    public AlertFinding {
         reasons = List.copyOf(reasons);
     }
 }
