@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.alert;
 
+import com.jitrace.app.organisation.tenancy.Sql;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alerts;
@@ -176,6 +178,17 @@ class AlertsIT {
     }
 
     @Test
+    void fiveHundredChecksFromOneDeskWithInventedPlacesWarnNobody() {
+        Batch bottles = atWest(1);
+
+        IntStream.range(0, 500).forEach(i -> check(
+                bottles, 0, PROVINCES.get(i % PROVINCES.size()), new Visit("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
+
+        assertThat(alerts()).isEmpty();
+        assertThat(bottles.state(0)).isEqualTo("OPEN");
+    }
+
+    @Test
     void guessedPlacesRaiseOnlyAWeakAlert() {
         Batch bottles = atWest(20);
 
@@ -209,7 +222,7 @@ class AlertsIT {
         BRAND.admin.post("thresholds", usual).expect(200);
 
         int id = only("COPY", WEST).getInt("id");
-        pass(Duration.ofDays(61));
+        backdate(id, Duration.ofDays(61));
         review();
         assertThat(BRAND.user.read("alerts/" + id).getString("decision"))
                 .as("a weak alert fades")
@@ -228,6 +241,7 @@ class AlertsIT {
     }
 
     private List<String> triedBatches(Body thresholds) {
+        APPLICATION.deliverEvents();
         return BRAND.admin.post("thresholds/dry-runs", thresholds).expect(200).rows("highest").stream()
                 .map(code -> code.getString("batch"))
                 .toList();
@@ -265,6 +279,14 @@ class AlertsIT {
         APPLICATION.settleAndPublish();
     }
 
+    /** The clock is shared with other tests, whose authorisations would end. */
+    private static void backdate(int alert, Duration time) {
+        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+            Sql.of("UPDATE alert SET changed_at = changed_at - ? WHERE id = ?", time.toMillis(), alert).execute(session);
+            return true;
+        });
+    }
+
     private static void review() {
         APPLICATION.the(WatchingShipments.class).review(BRAND.organisation.id());
     }
@@ -295,7 +317,8 @@ class AlertsIT {
 
     private static List<JsonObject> notices(JsonObject alert) {
         return BRAND.user.list("notices").stream()
-                .filter(notice -> notice.getString("link").endsWith("?id=" + alert.getInt("id")))
+                .filter(notice -> notice.getString("kind").equals("alert.raised"))
+                .filter(notice -> notice.getString("argument").endsWith(alert.getString("product")))
                 .toList();
     }
 }
