@@ -1,5 +1,7 @@
 package com.jitrace.launcher.cli;
 
+import java.nio.charset.StandardCharsets;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.home.DataFolder;
@@ -103,6 +105,23 @@ class CommandLineTest {
                 .contains("WRONG  data folder")
                 .contains("WRONG  port         Port " + environment.get("JITRACE_PORT"))
                 .contains("WRONG  key          Its group can read the key: chmod 600 " + root.resolve("key"));
+    }
+
+    @Test
+    void aMissingOrCutAddressDatabaseIsNamedBeforeTheStartButDoesNotHinderAStop() throws IOException {
+        Path file = root.resolve("places.mmdb");
+        environment.put("JITRACE_ADDRESS_DATABASE", "places.mmdb");
+        assertThat(run("doctor")).isEqualTo(CommandLine.FAILED);
+        assertThat(said()).contains("WRONG  places", file + ", which cannot be read");
+        assertThat(run("stop")).isZero();
+
+        Files.write(file, new byte[1_000]);
+        assertThat(run("start")).isEqualTo(CommandLine.FAILED);
+        assertThat(said()).contains("no complete MMDB file: download and unpack it again");
+
+        Files.write(file, "\u00ab\u00cd\u00efMaxMind.com".getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(run("doctor")).as(said()).isZero();
+        assertThat(said()).contains("ok     places       guessed from " + file);
     }
 
     @Test

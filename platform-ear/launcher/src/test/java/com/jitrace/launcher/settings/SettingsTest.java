@@ -80,6 +80,16 @@ class SettingsTest {
     }
 
     @Test
+    void headersWithARegionNeedAProxy() {
+        assertThatThrownBy(() -> from(Map.of("JITRACE_REGION_HEADERS", "X-Region")))
+                .hasMessageContaining("name yours in JITRACE_PROXIES");
+        assertThatThrownBy(() -> from(Map.of("JITRACE_REGION_HEADERS", "A,B,C", "JITRACE_PROXIES", "::1")))
+                .hasMessageContaining("JITRACE_REGION_HEADERS must name one header");
+        Settings settings = from(Map.of("JITRACE_REGION_HEADERS", "Country,Region", "JITRACE_PROXIES", "::1"));
+        assertThat(settings.web().places().environment()).containsEntry("JITRACE_REGION_HEADERS", "Country,Region");
+    }
+
+    @Test
     void aPublicAddressWithTlsAndWithoutAProxyIsWorthAWarning() {
         Map<String, String> tls = Map.of("JITRACE_BASE_URL", "https://trace.example.com");
         assertThat(from(tls).web().warning())

@@ -69,6 +69,7 @@ class AuditorTest {
                         "readReach",
                         "readRecall",
                         "readWay",
+"places", "flows", "partners", "days", "outside", "choices", "csv",
                         "pack",
                         "back",
                         "forward",

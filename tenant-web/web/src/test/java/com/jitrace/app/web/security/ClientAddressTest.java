@@ -84,22 +84,6 @@ class ClientAddressTest {
     private static String seenBehindTheFilter(String peer, Map<String, String> headers)
             throws IOException, ServletException {
         Map<String, String> settings = Map.of("JITRACE_PROXIES", "127.0.0.1");
-        SecurityFilter filter = new SecurityFilter(
-                WebSettings.from(name -> null, settings::get),
-                new Sessions(
-                        false,
-                        new Random(1),
-                        account -> Optional.empty(),
-                        FakeWeb.fake(KeptSessions.class, (proxy, called, arguments) -> Optional.empty())),
-                new CurrentUser() {},
-                new Random(1),
-                FakeWeb.OPERATIONS);
-        List<String> seen = new ArrayList<>();
-        filter.doFilter(
-                FakeWeb.from(peer, headers),
-                new FakeWeb.Answer().response(),
-                (request, response) -> seen.add(ClientAddress.of((HttpServletRequest) request)));
-        assertThat(seen).hasSize(1);
-        return seen.get(0);
+        return FakeWeb.behindTheFilter(WebSettings.from(name -> null, settings::get), FakeWeb.from(peer, headers), ClientAddress::of);
     }
 }

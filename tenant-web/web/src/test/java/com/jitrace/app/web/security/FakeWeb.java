@@ -1,5 +1,14 @@
 package com.jitrace.app.web.security;
 
+import java.util.ArrayList;
+import com.jitrace.app.organisation.account.CurrentUser;
+import java.util.function.Function;
+import java.io.IOException;
+import com.jitrace.app.organisation.session.KeptSessions;
+import java.util.Random;
+import jakarta.servlet.ServletException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.web.security.operation.RestOperations;
 import com.jitrace.app.web.testing.WebBeans;
 import jakarta.servlet.DispatcherType;
@@ -61,6 +70,18 @@ final class FakeWeb {
             case "setAttribute" -> attributes.put((String) arguments[0], arguments[1]);
             default -> nothing(called.getReturnType());
         });
+    }
+
+    /** What a servlet behind the security filter reads from this request, which must reach it. */
+    static String behindTheFilter(WebSettings settings, HttpServletRequest request, Function<HttpServletRequest, String> reading)
+            throws IOException, ServletException {
+        KeptSessions none = fake(KeptSessions.class, (proxy, called, arguments) -> Optional.empty());
+        Sessions sessions = new Sessions(false, new Random(1), account -> Optional.empty(), none);
+        List<String> seen = new ArrayList<>();
+        new SecurityFilter(settings, sessions, new CurrentUser() {}, new Random(1), OPERATIONS)
+                .doFilter(request, new Answer().response(), (passed, response) -> seen.add(reading.apply((HttpServletRequest) passed)));
+        assertThat(seen).hasSize(1);
+        return seen.getFirst();
     }
 
     /** An answer that puts its cookies there, or a request that has them. */

@@ -1,0 +1,141 @@
+package com.jitrace.app.channel.flow;
+
+import com.jitrace.app.consumer.scananalysis.Addition;
+import com.jitrace.app.channel.alert.AlertFilter;
+import java.util.Arrays;
+import org.junit.jupiter.api.BeforeAll;
+import com.jitrace.app.channel.detection.ChoosingThresholds;
+import com.jitrace.app.organisation.tenancy.Databases;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.List;
+import com.jitrace.app.channel.alert.ListingAlerts;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.consumer.scananalysis.Score;
+import com.jitrace.app.organisation.tenancy.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.rules.TestSize;
+import com.jitrace.app.channel.detection.ThresholdDryRun;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.scananalysis.Level;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+
+/** A brand with a million checks in a year (a tenth in the small size): what its pages read, its dry run, and the model of one check. */
+@Tag("benchmark")
+class MillionChecksIT {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Much checked");
+    private static final int CHECKS = TestSize.of("checks.stored", 1_000_000, 100_000);
+    private static final int ROUNDS = 5;
+    private static final long PAGE_MILLIS_MAX = 1_000;
+    private static final long DRY_RUN_MILLIS_MAX = 30_000;
+    private static final long MODEL_NANOS_MAX = 200_000;
+
+    private final ReadingChannels channels = APPLICATION.the(ReadingChannels.class);
+    private final ListingAlerts alerts = APPLICATION.the(ListingAlerts.class);
+
+    @BeforeAll
+    static void fill() {
+        long today = Duration.ofMillis(APPLICATION.clock().millis()).toDays();
+        Databases databases = APPLICATION.the(Databases.class);
+        databases.of(BRAND.id(), session -> new YearOfChecks(session, CHECKS, today).fill());
+        // the server would update the statistics only some seconds after so many new rows
+        databases.of(BRAND.id(), session -> Sql.of("ANALYZE TABLE item_check_day, check_day, item_sighting, alert").texts(session));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ChannelFilter.USUAL_DAYS, 90, 365})
+    void thePageChannelsIsReadInTime(int days) {
+        ChannelFilter filter = new ChannelFilter(days, "", "", "");
+        measure("channels, " + days + " days", PAGE_MILLIS_MAX, () -> readChannels(filter));
+    }
+
+    @Test
+    void itsFiltersAreReadInTime() {
+        measure("channels, a product's year", PAGE_MILLIS_MAX, () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
+        measure("channels, a partner's year", PAGE_MILLIS_MAX, () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
+    }
+
+    /** All that the page reads. */
+    private void readChannels(ChannelFilter filter) {
+        assertThat(channels.choices(filter).partners()).isNotEmpty();
+        assertThat(channels.places(filter)).isNotEmpty();
+        assertThat(channels.flows(filter)).isNotEmpty();
+        assertThat(channels.partners(filter)).isNotEmpty();
+        assertThat(channels.days(filter)).isNotEmpty();
+        assertThat(channels.outside(filter).items()).isPositive();
+    }
+
+    @Test
+    void allChecksAreInTheSums() {
+        List<DaySum> days = BRAND.as(Role.BRAND_USER, () -> channels.days(new ChannelFilter(365, "", "", "")));
+        assertThat(days.stream().mapToLong(day -> day.checks().all()).sum()).isEqualTo(CHECKS);
+    }
+
+    @Test
+    void alertsAreReadInTime() {
+        measure("alerts of the overview", PAGE_MILLIS_MAX, () -> {
+            assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
+            assertThat(alerts.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
+        });
+        AlertFilter searched = new AlertFilter(true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
+        measure("page 90 of a search in the alerts", PAGE_MILLIS_MAX, () -> {
+            assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
+            assertThat(alerts.all()).hasSize(YearOfChecks.PARTNERS);
+            assertThat(alerts.page(searched, 90).rows()).isNotEmpty();
+        });
+    }
+
+    @Test
+    void aDryRunEndsInTime() {
+        ChoosingThresholds choosing = APPLICATION.the(ChoosingThresholds.class);
+        measure("dry run", DRY_RUN_MILLIS_MAX, () -> {
+            ThresholdDryRun run = choosing.dryRun(Thresholds.DEFAULT);
+            assertThat(run.checkedItems()).isGreaterThan(CHECKS / 2);
+            assertThat(run.alerts()).isPositive();
+        });
+    }
+
+    /** Codes that are checked 200 times in 50 days and regions, which is the most that a score remembers. */
+    @Test
+    void theModelOfACheckCostsLittle() {
+        List<Addition.Reader> readers = IntStream.range(0, 200).mapToObj(check -> new Addition.Reader("XX-" + check / 4)).toList();
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long begin = threads.getCurrentThreadCpuTime();
+        for (int code = 0; code < CHECKS / readers.size(); code++) {
+            Score score = Score.ZERO;
+            for (int check = 0; check < readers.size(); check++) {
+                score = score.on(1 + check / 4).plus(readers.get(check), false, Thresholds.DEFAULT);
+            }
+            assertThat(score.level()).isEqualTo(Level.RED);
+        }
+        long nanos = (threads.getCurrentThreadCpuTime() - begin) / CHECKS;
+        System.out.printf("%,d checks, the model of one: %,d ns (limit %,d ns)%n", CHECKS, nanos, MODEL_NANOS_MAX);
+        assertThat(nanos).isLessThanOrEqualTo(MODEL_NANOS_MAX);
+    }
+
+    private static void measure(String what, long millisMax, Runnable work) {
+        long[] millis = new long[ROUNDS];
+        for (int round = 0; round < ROUNDS; round++) {
+            millis[round] = BRAND.as(Role.BRAND_ADMIN, () -> {
+                long begin = System.nanoTime();
+                work.run();
+                return (System.nanoTime() - begin) / 1_000_000;
+            });
+        }
+        long first = millis[0];
+        Arrays.sort(millis);
+        System.out.printf("%,d checks, %s: first %d ms, median %d ms, worst %d ms (limit %,d ms)%n",
+                CHECKS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1], millisMax);
+        assertThat(millis[ROUNDS / 2]).as(what).isLessThanOrEqualTo(millisMax);
+    }
+}

@@ -1,0 +1,207 @@
+package com.jitrace.app.web.rest.insight;
+
+import com.jitrace.app.web.testing.ApiClient;
+import java.util.concurrent.atomic.AtomicInteger;
+import com.jitrace.app.web.testing.Batch;
+import org.junit.jupiter.api.BeforeAll;
+import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelTable;
+import java.util.stream.Collectors;
+import com.jitrace.app.organisation.tenancy.Databases;
+import java.time.Duration;
+import com.jitrace.app.channel.flow.ExportingChannels;
+import java.util.stream.IntStream;
+import com.jitrace.app.text.Language;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import org.junit.jupiter.params.provider.ValueSource;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import java.time.ZoneOffset;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The sums of a brand whose Sichuan distributor sells into Guangdong. Its checks are made once, and the tests only read. */
+class ChannelsIT {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final String SICHUAN = "CN-SC";
+    private static final String GUANGDONG = "CN-GD";
+    private static final String BEIJING = "CN-BJ";
+    private static final String NETWORK = "2001:db8:";
+    private static final TestBrand BRAND = TestBrand.fresh("Channels");
+    private static final TestPartner WEST = distributor("=West, \"Shu\"", SICHUAN);
+    private static final TestPartner SOUTH = distributor("South", GUANGDONG);
+    private static final Batch SPRING = received(WEST, "Spring", SICHUAN);
+    private static final Batch AUTUMN = received(SOUTH, "Autumn", GUANGDONG);
+    private static final AtomicInteger SUBNETS = new AtomicInteger();
+
+    private static TestPartner distributor(String name, String region) {
+        TestPartner partner = BRAND.newPartner(name);
+        partner.authorise(TestPartner.scope("receive", "sell").and("regions", List.of(region)));
+        return partner;
+    }
+
+    private static Batch received(TestPartner partner, String product, String region) {
+        Batch bottles = BRAND.released(BRAND.product(product), 10);
+        partner.expects(bottles.all());
+        partner.distributor.record("receipts", bottles.all().in(region));
+        return bottles;
+    }
+
+    @BeforeAll
+    static void checkOnTwoDays() {
+        WEST.distributor.record("sales", SPRING.items(9, 9).in(SICHUAN));
+        check(AUTUMN, 0, BEIJING, phone());
+        APPLICATION.deliverEvents();
+        APPLICATION.clock().move(Duration.ofDays(1));
+        APPLICATION.settleAndPublish();
+
+        IntStream.of(0, 0, 1, 2).forEach(index -> check(SPRING, index, GUANGDONG, phone()));
+        check(SPRING, 0, BEIJING, phone());
+        check(SPRING, 3, "", phone().withGuess(GUANGDONG));
+        check(SPRING, 4, "", phone());
+        check(SPRING, 9, GUANGDONG, phone());
+        // the place that a consumer adds replaces the guess
+        Visit atHome = phone().withGuess(BEIJING);
+        check(SPRING, 5, "", atHome);
+        check(SPRING, 5, SICHUAN, atHome);
+        APPLICATION.deliverEvents();
+    }
+
+    @Test
+    void regionsCountEachCheckOnceAndNoSoldItemAsOutside() {
+        assertThat(rows("places", "place checks named guessed outside outsideGuessed"))
+                .containsExactly("CN-GD 6 5 1 4 1", "CN-BJ 2 2 0 2 0", " 1 0 0 0 0", "CN-SC 1 1 0 0 0");
+    }
+
+    @Test
+    void flowsLeadFromTheLastRecordToTheCheck() {
+        assertThat(rows("flows", "from to outside outsideGuessed"))
+                .containsExactly("CN-SC CN-GD 4 1", "CN-GD CN-BJ 1 0", "CN-SC CN-BJ 1 0");
+    }
+
+    @Test
+    void theRankingCountsAnItemAtTwoPlacesOnce() {
+        assertThat(rows("partners", "party outside outsideGuessed placedItems topPlaces"))
+                .containsExactly(party(WEST) + " 4 1 5 [CN-GD,CN-BJ]", party(SOUTH) + " 1 0 1 [CN-BJ]");
+    }
+
+    @Test
+    void theTrendHasEachDayOfThePeriod() {
+        LocalDate today = LocalDate.ofInstant(APPLICATION.clock().instant(), ZoneOffset.UTC);
+        assertThat(rows("days?days=3", "day checks named guessed outside"))
+                .containsExactly(today.minusDays(2) + " 0 0 0 0", today.minusDays(1) + " 1 1 0 1", today + " 9 7 1 4");
+    }
+
+    @Test
+    void filtersNarrowTheSums() {
+        assertThat(rows("partners?days=1", "party")).containsExactly(party(WEST));
+        assertThat(rows("places?product=" + AUTUMN.product(), "place checks")).containsExactly("CN-BJ 1");
+        assertThat(rows("places?partner=" + party(WEST), "place checks outside")).containsExactly("CN-GD 4 4", "CN-BJ 1 1", "CN-SC 1 0");
+        assertThat(rows("flows?place=cn-gd", "from to")).containsExactly("CN-SC CN-GD");
+        assertThat(rows("places?place=CN", "place")).containsExactly(GUANGDONG, BEIJING, SICHUAN);
+        assertThat(rows("places?place=%E9%85%92&product=%E9%85%92&partner=%27", "place")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "367", "week"})
+    void aWrongPeriodIsRefused(String days) {
+        Reply refusal = BRAND.user.get("channels/days?days=" + days);
+        assertThat(refusal.status()).isBetween(400, 422);
+        assertThat(refusal.text()).contains("FIELD_FORM", "days");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"places", "flows", "partners", "days"})
+    void theBrandsAuditorReadsThemButNoPartnerClerkOrVisitor(String table) {
+        String path = "channels/" + table;
+        assertThat(ApiClient.of(BRAND.organisation.person(Role.AUDITOR)).list(path)).isEqualTo(BRAND.user.list(path));
+        WEST.distributor.get(path).expect(403);
+        BRAND.clerk.get(path).expect(403);
+        ApiClient.VISITOR.get(path).expect(401);
+    }
+
+    @Test
+    void anotherBrandAndAPartnersAuditorSeeNothingOfThem() {
+        for (ApiClient other : List.of(TestBrand.shared().admin, ApiClient.of(WEST.organisation.person(Role.AUDITOR)))) {
+            assertThat(other.list("channels/places?product=" + SPRING.product())).isEmpty();
+            assertThat(other.list("channels/partners?partner=" + party(WEST))).isEmpty();
+        }
+    }
+
+    @Test
+    void theFilesHaveTheSameFiguresAndNamesStayText() {
+        assertThat(csv(ChannelTable.PARTNERS, Language.ENGLISH).get(1))
+                .startsWith("\"'" + WEST.organisation.name().replace("\"", "\"\"") + "\",4,1,5,80,\"Guangdong, China; Beijing, China\",");
+        assertThat(csv(ChannelTable.PLACES, Language.ENGLISH))
+                .startsWith(
+                        "\uFEFFRegion,Region code,Checks,Place named,Place guessed,Items outside their territory,Of them by a guess",
+                        "\"Guangdong, China\",CN-GD,6,5,1,4,1")
+                .contains("Place unknown,\"\",1,0,0,0,0");
+        assertThat(csv(ChannelTable.FLOWS, Language.CHINESE).get(1)).matches(".*四川.*,CN-SC,.*广东.*,CN-GD,4,1");
+        assertThat(csv(ChannelTable.DAYS, Language.ENGLISH)).hasSize(31).last().asString().endsWith(",9,7,1,4,1");
+    }
+
+    @Test
+    void aGuessNeverChangesAnAnswer() {
+        Visit notCounted = new Visit(NETWORK + ":1", "", false);
+        Verdict guessed = check(SPRING, 3, "", notCounted.withGuess(GUANGDONG));
+        Verdict neverChecked = check(SPRING, 6, "", notCounted);
+        assertThat(guessed.state()).isEqualTo(neverChecked.state());
+        assertThat(guessed).isEqualTo(check(SPRING, 3, "", notCounted));
+        assertThat(check(SPRING, 3, GUANGDONG, notCounted).state()).as("the same place, named").isNotEqualTo(guessed.state());
+    }
+
+    @Test
+    void noTableOfTheBrandHasAnAddress() {
+        assertThat(columnsWith(BEIJING)).as("the search finds what is there").contains("item_sighting.place");
+        assertThat(columnsWith(NETWORK)).isEmpty();
+    }
+
+    private static List<String> columnsWith(String text) {
+        return APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> Sql.of(
+                        "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = DATABASE()")
+                .list(session, row -> List.of(row.getString(1), row.getString(2)))
+                .stream()
+                .filter(column -> Sql.of("SELECT COUNT(*) FROM `" + column.getFirst() + "` WHERE CAST(`" + column.getLast() + "` AS BINARY) LIKE ?",
+                        Sql.containing(text)).number(session) > 0)
+                .map(column -> String.join(".", column))
+                .toList());
+    }
+
+    private static Visit phone() {
+        return new Visit(NETWORK + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
+    }
+
+    private static Verdict check(Batch batch, int index, String region, Visit visit) {
+        return APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), Optional.of(region).filter(named -> !named.isEmpty()), visit);
+    }
+
+    private static String party(TestPartner partner) {
+        return partner.organisation.party(BRAND.organisation);
+    }
+
+    /** These fields of each row, separated by spaces. */
+    private static List<String> rows(String path, String fields) {
+        return BRAND.user.list("channels/" + path).stream()
+                .map(row -> Stream.of(fields.split(" ", -1))
+                        .map(field -> String.valueOf(row.get(field)).replace("\"", ""))
+                        .collect(Collectors.joining(" ")))
+                .toList();
+    }
+
+    private static List<String> csv(ChannelTable table, Language language) {
+        ChannelFilter all = new ChannelFilter(ChannelFilter.USUAL_DAYS, "", "", "");
+        return BRAND.organisation.as(Role.BRAND_USER, () -> APPLICATION.the(ExportingChannels.class).csv(table, all, language)).lines().toList();
+    }
+}
