@@ -29,6 +29,12 @@ class LimitsInTheManualTest {
                 "docs/security.md; | people in an organisation | {organisation.account.Team.PEOPLE_MAX} |",
                 "docs/consumer-page.md; | description | {consumer.report.ReportWords.DETAILS_CHARACTERS_MAX} characters |",
                 "docs/consumer-page.md; | unread reports of an organisation | {consumer.report.Reporting.NEW_MAX} |",
+                "docs/cases.md; | note, question, answer, reason | {channel.casework.CaseEntry.WORDS_CHARACTERS_MAX} characters |",
+                "docs/cases.md; | steps of a case | {channel.casework.CaseLog.ENTRIES_MAX},",
+                "docs/cases.md; | photos of a case | {channel.casework.WorkingOnCases.PHOTOS_MAX},",
+                "docs/cases.md; | ranges of items | {channel.casefacts.CaseFacts.STRETCHES_MAX} in a case, {channel.question.AskingPartners.LINES_MAX} in a question, {channel.evidence.EvidencePdf.LINES_MAX} in a PDF |",
+                "docs/cases.md; | reports closed at once | {consumer.report.HandlingReports.CLOSED_REPORTS_MAX} |",
+                "docs/cases.md; {channel.evidence.EvidenceChoice.REPORTS_MAX} reports, {channel.evidence.MakingEvidence.PROOFS_MAX} proofs",
                 "docs/supply-chain.md; | cases in one step off the line | {goods.packing.PackingIntoCases.CASES_MAX} |",
                 "docs/inputs.md; | movements | {goods.fileimport.ImportFile.ROWS_MAX} | {goods.fileimport.ImportFile.COLUMNS_MAX} |"
             })

@@ -47,6 +47,7 @@ class EveryPageIT {
                     "by-product",
                     "offer",
                     "report",
+                    "report-case",
                     "claim",
                     "to-factors",
                     "to-mail",

@@ -7,7 +7,6 @@ import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.impl.driver.Driver;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -16,17 +15,13 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 
 /** A consumer downloads the report PDF from the status page of the report. The proof in it is checked as the PDF explains, without the server. */
 final class ReportPdfWalk {
-    private static final long CHECKED_WITHIN_SECONDS = 30;
 
     private final BrandSite site;
     private final Page reader;
@@ -99,7 +94,7 @@ final class ReportPdfWalk {
                 reader.request().get(site.url() + "/static/verifier.js").body());
         Files.writeString(folder.resolve("proof.json"), bundle);
         String genesis = signs.replaceFirst(".*nodejitrace-verifier.mjsproof.json([0-9a-f]{64}).*", "$1");
-        Checked sound = verify(genesis);
+        OfflineVerifier.Checked sound = verify(genesis);
         assertThat(sound.exit()).as(sound.said()).isZero();
         String code = site.item("SOLD").replaceFirst(".*/21/", "");
         assertThat(sound.said().lines().reduce("", (first, last) -> last)).startsWith(code + " SOLD ");
@@ -110,7 +105,7 @@ final class ReportPdfWalk {
         JsonObject altered = JsonParser.parseString(bundle).getAsJsonObject();
         altered.getAsJsonObject("answer").addProperty("state", "MATCH");
         Files.writeString(folder.resolve("proof.json"), altered.toString());
-        Checked wrong = verify(genesis);
+        OfflineVerifier.Checked wrong = verify(genesis);
         assertThat(wrong.exit()).isEqualTo(1);
         assertThat(wrong.said()).contains("no   shown");
         Files.writeString(folder.resolve("proof.json"), bundle);
@@ -155,27 +150,8 @@ final class ReportPdfWalk {
         return reader.url().replaceFirst("\\?.*", "") + "/evidence.pdf?lang=" + language;
     }
 
-    private record Checked(int exit, String said) {}
-
-    /** Uses the Node.js that comes with Playwright's driver. */
-    private Checked verify(String genesis) throws IOException {
-        String node = Driver.ensureDriverInstalled(Map.of(), false)
-                .createProcessBuilder()
-                .command()
-                .get(0);
-        Process process = new ProcessBuilder(List.of(node, "jitrace-verifier.mjs", "proof.json", genesis))
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        try {
-            assertThat(process.waitFor(CHECKED_WITHIN_SECONDS, TimeUnit.SECONDS))
-                    .isTrue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(e);
-        }
-        return new Checked(process.exitValue(), said);
+    private OfflineVerifier.Checked verify(String genesis) throws IOException {
+        return new OfflineVerifier(folder).verify("proof.json", genesis);
     }
 
     private static String text(byte[] pdf) throws IOException {

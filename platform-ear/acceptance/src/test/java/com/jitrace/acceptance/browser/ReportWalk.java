@@ -80,7 +80,7 @@ final class ReportWalk {
     }
 
     private void answer(Desk brand, Page reader, String reference) {
-        assertThat(brand.open("home").page().getByText("reports of readers to look at"))
+        assertThat(brand.open("home").page().getByText("reports of consumers to look at"))
                 .isVisible();
         brand.open("reports").page().getByText(reference).click();
         assertThat(brand.page().getByTestId("report-kind"))
@@ -91,7 +91,7 @@ final class ReportWalk {
         assertThat(brand.page().getByTestId("report-photo")).hasJSProperty("naturalWidth", 300);
         brand.shown("console-report");
         brand.click("close").isRefused("Write an answer before you close the report.");
-        brand.click("look").isTold("The reader sees that you look into it.");
+        brand.click("look").isTold("The consumer sees that you look into it.");
         reader.reload();
         assertThat(reader.getByTestId("status")).hasText("somebody looks into it");
         brand.page().getByText(reference).click();

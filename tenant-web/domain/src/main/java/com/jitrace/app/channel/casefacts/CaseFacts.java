@@ -2,14 +2,19 @@ package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.consumer.verification.Territories;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -134,6 +139,26 @@ public record CaseFacts(Session session, Alert alert, long now) {
                                 names.getOrDefault(row.getString(3), ""),
                                 names.getOrDefault(row.getString(4), ""),
                                 row.getString(5)));
+    }
+
+    /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
+    public String territory(Texts text) {
+        AlertFinding finding = alert.finding();
+        if (finding.kind() != AlertKind.DIVERSION) {
+            return "";
+        }
+        List<CertifiedAuthorisation> own = session.createQuery(
+                        "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
+                .setParameter("party", finding.partner())
+                .list();
+        Set<String> regions = new Territories("", finding.goods().productId(), Optional.empty(), own, now)
+                .ofPartner(finding.partner());
+        return regions.contains("*")
+                ? text.say("partners.everywhere")
+                : regions.stream()
+                        .sorted()
+                        .map(region -> Regions.name(region, text.language()))
+                        .collect(Collectors.joining(text.say("alert.place-separator")));
     }
 
     private Sql stretches() {

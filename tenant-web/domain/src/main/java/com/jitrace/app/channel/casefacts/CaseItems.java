@@ -14,7 +14,11 @@ import java.util.stream.Stream;
  */
 public record CaseItems(List<ItemLine> lines, boolean cut) {
     /** What one shipment brought of these items. */
-    public record Shipped(ItemLine.Shipment shipment, int items, long cases) {}
+    public record Shipped(ItemLine.Shipment shipment, int items, long cases) {
+        public String in(Texts text) {
+            return text.say("case.shipment", shipment.in(text), items, cases);
+        }
+    }
 
     public CaseItems {
         lines = List.copyOf(lines);
@@ -22,6 +26,10 @@ public record CaseItems(List<ItemLine> lines, boolean cut) {
 
     public int count() {
         return lines.stream().mapToInt(ItemLine::count).sum();
+    }
+
+    public boolean hasUnits() {
+        return lines.stream().anyMatch(ItemLine::isPacked);
     }
 
     /** Oldest first. */

@@ -49,6 +49,10 @@ public record ItemLine(
         return items.last() - items.first() + 1;
     }
 
+    boolean isPacked() {
+        return !caseNumber.isEmpty() || !palletNumber.isEmpty();
+    }
+
     public String placesIn(Texts text) {
         return places.stream()
                 .map(place -> place.in(text))

@@ -23,6 +23,9 @@ public record CaseEntry(CaseStep step, String who, String subject, String words,
 
     /** Who did what. */
     public String in(Texts text) {
+        if (step == CaseStep.ASSIGNED && who.equals(subject)) {
+            return text.say("case.step.taken", who);
+        }
         return text.say(
                 "case.step." + step, who, step == CaseStep.DECIDED ? text.say("alert.decision." + subject) : subject);
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** Raises an alert for consumers' reports, by their kind, the item's holder or seller, and the product; and ends it when all of them are closed. */
+/** Raises an alert for consumers' reports, by their kind, the item's holder or seller, and the product; and ends it when all of them are closed, unless somebody has worked on it. */
 @ApplicationScoped
 class RaisingReportAlerts implements Subscriber {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -135,7 +135,8 @@ class RaisingReportAlerts implements Subscriber {
     private void endAnswered(Session session) {
         Sql.of(
                         "SELECT a.subject FROM alert a WHERE a.closed_as = 0 AND a.kind = ? AND NOT EXISTS (SELECT 1 FROM case_report c"
-                                + " JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = a.id AND r.status <> 'CLOSED')",
+                                + " JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = a.id AND r.status <> 'CLOSED')"
+                                + " AND NOT EXISTS (SELECT 1 FROM case_entry e WHERE e.alert_id = a.id)",
                         AlertKind.CONSUMER_REPORT.name())
                 .texts(session)
                 .forEach(subject -> raising.end(session, AlertKind.CONSUMER_REPORT, subject));

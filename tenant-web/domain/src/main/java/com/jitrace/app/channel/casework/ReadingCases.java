@@ -77,6 +77,13 @@ public class ReadingCases {
                 .orElse(List.of());
     }
 
+    /** The cases that a report raised or was attached to, oldest first. */
+    public List<Long> ofReport(String report) {
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
+                        "SELECT alert_id FROM case_report WHERE report_id = ? ORDER BY alert_id", Sql.ascii(report))
+                .list(session, row -> row.getLong(1)));
+    }
+
     /** One of the case's photos. */
     public Optional<CleanPhoto> one(long id, String hash) {
         return unitOfWork.inOwnDatabase(session -> Sql.of(

@@ -10,5 +10,7 @@ import java.util.List;
  * The facts of a case that its PDF prints, read in one transaction.
  *
  * @param seen the items whose proofs are attached
+ * @param territory in words, or ""
  */
-record EvidenceFacts(CaseItems items, List<DayChecks> checks, List<ItemNumbers> seen, List<ReportFile> reports) {}
+record EvidenceFacts(
+        CaseItems items, List<DayChecks> checks, List<ItemNumbers> seen, List<ReportFile> reports, String territory) {}

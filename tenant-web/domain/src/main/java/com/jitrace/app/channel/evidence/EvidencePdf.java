@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes the PDF of a case for a reader who does not know the product: what happened, the facts, what people said, and how much each is worth. */
+/** Writes the PDF of a case for a reader who does not know the product: what happened, what people said, the facts, and how much each is worth. */
 record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text) {
     private static final int LINES_MAX = 200;
+    private static final int SHIPMENTS_MAX = 20;
     private static final int CHECK_ROWS_MAX = 60;
     private static final int ENTRIES_MAX = 30;
     private static final int PHOTOS_IN_A_ROW = 3;
@@ -39,12 +40,12 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         try (Paper paper = Paper.begin(new About(kicker, text.language().locale(), now, brand), clock, PAGES_MAX)) {
             paper.title(kicker, wording.title());
             summary(paper, wording, now);
+            statements(paper, withNotes);
+            photos(paper, photos);
+            reports(paper);
             items(paper);
             way(paper);
             checks(paper);
-            photos(paper, photos);
-            reports(paper);
-            statements(paper, withNotes);
             worth(paper);
             proofs(paper, proofs);
             return paper.finish(kicker, (page, pages) -> text.say("paper.page", page, pages));
@@ -58,6 +59,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         fact(paper, "fact.brand", brand);
         fact(paper, "fact.product", wording.goods());
         fact(paper, "case.partner", file.alert().partnerName());
+        fact(paper, "case.territory", facts.territory());
         fact(paper, "case.opened", Minute.of(file.alert().openedAt()));
         fact(paper, "column.state", file.alert().isOpen() ? text.say("evidence.open") : wording.decision());
         fact(paper, "evidence.made", Minute.of(now));
@@ -70,26 +72,32 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             paper.paragraph(text.say("case.no-items"));
             return;
         }
+        items.shipments().stream().limit(SHIPMENTS_MAX).forEach(shipped -> paper.point("•", shipped.in(text)));
         List<ItemLine> lines = items.lines().stream().limit(LINES_MAX).toList();
+        boolean units = items.hasUnits();
         paper.table(
-                List.of(20, 21, 21, 19, 19),
-                columns("items", "case", "pallet", "shipment", "places"),
-                lines.stream()
-                        .map(line -> List.of(
-                                line.items().in(text)
-                                        + (line.holder().isEmpty()
-                                                ? ""
-                                                : " · " + text.say("case.held-by", line.holder())),
-                                line.caseNumber(),
-                                line.palletNumber(),
-                                line.shipment().in(text),
-                                line.placesIn(text)))
-                        .toList());
+                units ? List.of(22, 22, 22, 12, 22) : List.of(40, 20, 40),
+                units ? columns("items", "case", "pallet", "shipped", "places") : columns("items", "shipped", "places"),
+                lines.stream().map(line -> cells(line, units)).toList());
+        paper.note(text.say("evidence.items-how"));
         if (items.cut() || lines.size() < items.lines().size()) {
             paper.note(text.say(
                     "evidence.items-cut",
                     lines.stream().mapToInt(ItemLine::count).sum()));
         }
+    }
+
+    private List<String> cells(ItemLine line, boolean units) {
+        String items = line.items().in(text)
+                + (line.holder().isEmpty() ? "" : " · " + text.say("case.held-by", line.holder()));
+        return units
+                ? List.of(
+                        items,
+                        line.caseNumber(),
+                        line.palletNumber(),
+                        line.shipment().day(),
+                        line.placesIn(text))
+                : List.of(items, line.shipment().day(), line.placesIn(text));
     }
 
     private void way(Paper paper) {
@@ -173,8 +181,10 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
 
     private void worth(Paper paper) {
         paper.heading(text.say("evidence.worth"));
-        Stream.of("proved", "counted", "said")
-                .forEach(part -> fact(paper, "evidence." + part, text.say("evidence." + part + "-how")));
+        Stream.of("proved", "counted", "said").forEach(part -> {
+            fact(paper, "evidence." + part, text.say("evidence." + part + "-how"));
+            paper.gap();
+        });
     }
 
     private void proofs(Paper paper, ItemProofs.Proofs proofs) {
@@ -196,6 +206,8 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
                         .map(proof ->
                                 List.of(proof.item().in(text), proof.file().name(), proof.code(), proof.state()))
                         .toList());
+        paper.note(text.say("evidence.result-how"));
+        paper.gap();
         paper.exact(text.say("paper.verifier"), proofs.verifier());
         paper.exact(
                 text.say("paper.command"),

@@ -70,7 +70,11 @@ public class MakingEvidence {
         EvidenceFacts facts = cases.of(
                         id,
                         all -> new EvidenceFacts(
-                                all.items(), all.checks(), all.seenItems(PROOFS_MAX), reports(all, choice)))
+                                all.items(),
+                                all.checks(),
+                                all.seenItems(PROOFS_MAX),
+                                reports(all, choice),
+                                all.territory(text)))
                 .orElseThrow();
         List<Photo> photos = file.photos().stream()
                 .filter(entry -> choice.photos().contains(entry.subject()))

@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.question;
 
+import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import java.util.List;
 
@@ -28,6 +29,10 @@ public record BrandQuestion(
 
         public AskedGoods {
             lines = List.copyOf(lines);
+        }
+
+        public boolean hasUnits() {
+            return new CaseItems(lines, false).hasUnits();
         }
 
         public int unlisted() {

@@ -1,7 +1,11 @@
 package com.jitrace.app.consumer.report;
 
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Language;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The consumer's statements, which are not verified.
@@ -20,6 +24,13 @@ public record ReportWords(ReportKind kind, String details, String shop, String r
         details = details.strip();
         shop = shop.strip();
         city = city.strip();
+    }
+
+    /** The shop and the place, as far as the consumer named them. */
+    public String whereIn(Language language) {
+        return Stream.of(shop, Regions.withCity(city, region, language))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" · "));
     }
 
     /** Keys of the texts that say what to correct; empty when everything is valid. */

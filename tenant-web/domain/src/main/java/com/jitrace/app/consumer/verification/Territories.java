@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param authorisations all that the brand's read model has
  * @param time of the last certified block, at which they are judged
  */
-record Territories(
+public record Territories(
         String brandParty,
         String productId,
         Optional<ProductData> sheet,
@@ -37,7 +37,7 @@ record Territories(
     }
 
     /** Where the partner may sell; for a wholesaler or carrier that may not sell, where it may handle goods. */
-    private Set<String> ofPartner(String party) {
+    public Set<String> ofPartner(String party) {
         List<CertifiedAuthorisation> own = inForce()
                 .filter(auth -> auth.toParty().equals(party) && auth.covers(productId))
                 .toList();

@@ -103,6 +103,11 @@ public final class ApiClient {
         return send(request(path).header("Content-Type", contentType).method(method, BodyPublishers.ofString(body)));
     }
 
+    /** Posts a file as it is. */
+    public Reply upload(String path, String contentType, byte[] file) {
+        return send(request(path).header("Content-Type", contentType).POST(BodyPublishers.ofByteArray(file)));
+    }
+
     private HttpRequest.Builder request(String path) {
         String whole = path.startsWith("/") ? path : TestSite.API + "/" + path;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(TestSite.url() + whole));

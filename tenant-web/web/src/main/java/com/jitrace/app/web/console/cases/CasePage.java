@@ -15,8 +15,6 @@ import com.jitrace.app.channel.casework.ReadingCases;
 import com.jitrace.app.channel.evidence.EvidenceChoice;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.consumer.scananalysis.Cause;
-import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -28,7 +26,6 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the case that the address names. */
@@ -41,6 +38,7 @@ public class CasePage {
     private final Shell shell;
     private @Nullable Optional<CaseFile> file;
     private @Nullable CaseItems items;
+    private @Nullable String territory;
     private @Nullable List<DayChecks> checks;
     private @Nullable ListPage<ProblemReport> reports;
 
@@ -51,9 +49,6 @@ public class CasePage {
         this.here = here;
         this.shell = shell;
     }
-
-    /** The points of one cause. */
-    public record CausePoints(String cause, long points) {}
 
     public long id() {
         return here.number("id", 0);
@@ -136,13 +131,11 @@ public class CasePage {
         return ListPage.of(checks, here.pageNumber());
     }
 
-    public List<CausePoints> points() {
-        return Stream.of(Cause.values())
-                .map(cause -> new CausePoints(
-                        shell.say("case.cause." + cause.id()),
-                        Math.round(file().history().score().points(cause))))
-                .filter(cause -> cause.points() > 0)
-                .toList();
+    public String territory() {
+        if (territory == null) {
+            territory = cases.of(id(), facts -> facts.territory(shell.text())).orElseThrow();
+        }
+        return territory;
     }
 
     public ListPage<ProblemReport> reports() {
@@ -164,8 +157,7 @@ public class CasePage {
     }
 
     public String place(ProblemReport report) {
-        return Regions.withCity(
-                report.words().city(), report.words().region(), shell.text().language());
+        return report.words().whereIn(shell.text().language());
     }
 
     /** Newest first. */

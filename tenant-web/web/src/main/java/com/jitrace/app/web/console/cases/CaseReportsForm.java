@@ -8,6 +8,7 @@ import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,11 @@ public class CaseReportsForm {
         this.page = page;
         this.here = here;
         this.shell = shell;
+    }
+
+    /** The cases of a report, for its page. */
+    public List<Long> casesOf(String report) {
+        return cases.ofReport(report);
     }
 
     public @Nullable String close() {

@@ -50,8 +50,10 @@ public class ReportsPage {
             String id,
             String reference,
             String kind,
+            String summary,
+            String where,
             String code,
-            String when,
+            long at,
             String status,
             String colour,
             boolean closed) {}
@@ -114,8 +116,10 @@ public class ReportsPage {
                 report.id(),
                 report.reference(),
                 shell.say("report.kind." + report.words().kind()),
+                shell.say("reports.kind." + report.words().kind()),
+                report.words().whereIn(shell.text().language()),
                 report.subject().serial(),
-                shell.minute(report.reportedAt()),
+                report.reportedAt(),
                 shell.say("report.status." + report.status()),
                 colour,
                 report.status() == ReportStatus.CLOSED);

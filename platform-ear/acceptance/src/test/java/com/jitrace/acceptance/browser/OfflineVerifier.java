@@ -1,0 +1,39 @@
+package com.jitrace.acceptance.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.impl.driver.Driver;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the public verifier on a file of a folder, as a PDF explains it, with the Node.js that comes with Playwright's driver. */
+record OfflineVerifier(Path folder) {
+    private static final long CHECKED_WITHIN_SECONDS = 30;
+
+    record Checked(int exit, String said) {}
+
+    /** The folder must have the verifier as jitrace-verifier.mjs. */
+    Checked verify(String file, String genesis) throws IOException {
+        String node = Driver.ensureDriverInstalled(Map.of(), false)
+                .createProcessBuilder()
+                .command()
+                .get(0);
+        Process process = new ProcessBuilder(List.of(node, "jitrace-verifier.mjs", file, genesis))
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            assertThat(process.waitFor(CHECKED_WITHIN_SECONDS, TimeUnit.SECONDS))
+                    .isTrue();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
+        }
+        return new Checked(process.exitValue(), said);
+    }
+}
