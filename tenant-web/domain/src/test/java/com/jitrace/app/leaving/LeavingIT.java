@@ -67,6 +67,10 @@ class LeavingIT {
                                     i / 7,
                                     "P" + i % 7)
                             .execute(session));
+            Sql.of(
+                            "INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (1, 'h', ?, 0)",
+                            new byte[] {-1, -40, -1})
+                    .execute(session);
             return true;
         });
         assertThatThrownBy(() -> brand.as(Role.CLERK, exporting::ask)).isInstanceOf(NotAllowed.class);
@@ -86,6 +90,7 @@ class LeavingIT {
         assertThat(files.getOrDefault("tables/check_day.jsonl", "").lines())
                 .hasSize(2_100)
                 .doesNotHaveDuplicates();
+        assertThat(files.get("tables/case_photo.jsonl")).contains("\"content\":\"/9j/\"");
         assertThat(files.get("codes/" + ref + ".csv")).hasLineCount(31).contains(code(ref));
         assertThat(files.getOrDefault("proofs/signed.jsonl", "")
                         .lines()

@@ -14,7 +14,7 @@ final class AlertStretches {
         AlertFinding finding = alert.finding();
         AlertFinding.Goods goods = finding.goods();
         Sql item = Sql.of(
-                "SELECT ref, item_index AS first_index, item_index AS last_index, '' AS places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0",
+                "SELECT ref, item_index AS first_index, item_index AS last_index, places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0",
                 alert.id());
         return switch (finding.kind()) {
             case COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION -> item;

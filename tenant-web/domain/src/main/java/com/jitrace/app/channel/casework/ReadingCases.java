@@ -78,7 +78,7 @@ public class ReadingCases {
     }
 
     /** The cases that a report raised or was attached to, oldest first. */
-    public List<Long> ofReport(String report) {
+    public List<Long> list(String report) {
         return unitOfWork.inOwnDatabase(session -> Sql.of(
                         "SELECT alert_id FROM case_report WHERE report_id = ? ORDER BY alert_id", Sql.ascii(report))
                 .list(session, row -> row.getLong(1)));

@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.evidence;
 
+import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.ItemLine;
@@ -55,13 +56,17 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
     private void summary(Paper paper, AlertWording wording, long now) {
         paper.paragraph(wording.sentence());
         wording.reasons().forEach(reason -> paper.point("•", reason));
+        if (Set.of(AlertKind.COPY, AlertKind.CHECKS_AFTER_SALE)
+                .contains(file.alert().finding().kind())) {
+            paper.note(text.say("evidence.points-how"));
+        }
         paper.gap();
         fact(paper, "fact.brand", brand);
         fact(paper, "fact.product", wording.goods());
         fact(paper, "case.partner", file.alert().partnerName());
         fact(paper, "case.territory", facts.territory());
         fact(paper, "case.opened", Minute.of(file.alert().openedAt()));
-        fact(paper, "column.state", file.alert().isOpen() ? text.say("evidence.open") : wording.decision());
+        fact(paper, "evidence.decision", file.alert().isOpen() ? text.say("evidence.open") : wording.decision());
         fact(paper, "evidence.made", Minute.of(now));
     }
 

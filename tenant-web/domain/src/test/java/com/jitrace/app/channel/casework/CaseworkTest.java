@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CheckPlace;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.question.AnsweringBrands;
 import com.jitrace.app.channel.question.AskingPartners;
@@ -70,6 +71,7 @@ class CaseworkTest {
         assertThat(question.goods().lines())
                 .extracting(ItemLine::items)
                 .containsExactly(new ItemNumbers(WINE.ref(), 0, 0));
+        assertThat(question.goods().lines().getFirst().places()).containsExactly(new CheckPlace("DE-HH", false));
         assertThat(WINE.asShop(() -> answering.answer(question.id(), "On our shelf")))
                 .isEqualTo(CaseOutcome.DONE);
         assertThat(WINE.asShop(() -> answering.answer(question.id(), "Sold"))).isEqualTo(CaseOutcome.ALREADY_ANSWERED);

@@ -35,7 +35,7 @@ public class CaseReportsForm {
 
     /** The cases of a report, for its page. */
     public List<Long> casesOf(String report) {
-        return cases.ofReport(report);
+        return cases.list(report);
     }
 
     public @Nullable String close() {

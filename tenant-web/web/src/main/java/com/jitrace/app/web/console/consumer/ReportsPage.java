@@ -19,7 +19,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,14 +166,8 @@ public class ReportsPage {
 
     public String place() {
         return chosen().map(ProblemReport::words)
-                .map(words -> Stream.of(
-                                words.city(),
-                                words.region().isEmpty()
-                                        ? ""
-                                        : Regions.name(
-                                                words.region(), shell.text().language()))
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining(", ")))
+                .map(words -> Regions.withCity(
+                        words.city(), words.region(), shell.text().language()))
                 .orElse("");
     }
 
