@@ -8,9 +8,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
+import { argv } from 'node:process';
 import { gunzipSync } from 'node:zlib';
 
-const [packages, geo] = process.argv.slice(2);
+const [packages, geo] = argv.slice(2);
 const load = createRequire(resolve(packages, 'index.js'));
 const { topology } = load('topojson-server');
 const { merge } = load('topojson-client');
@@ -24,7 +25,11 @@ const STEPS = { CN: 600, other: 220 };
 const WORLD_STEP_UNITS = 22;
 const ISLAND_GAP_UNITS_MAX = 300;
 
-const rows = text => text.split('\n').filter(Boolean).map(line => line.split(';'));
+const rows = text =>
+  text
+    .split('\n')
+    .filter(Boolean)
+    .map(line => line.split(';'));
 const known = new Set(rows(readFileSync(`${geo}/regions.csv`, 'utf8')).map(([code]) => code));
 const groups = (all, key) => all.reduce((map, one) => map.set(key(one), (map.get(key(one)) ?? []).concat([one])), new Map());
 const cities = new Map();
@@ -42,7 +47,11 @@ function project([longitude, latitude]) {
 const polygonsOf = ({ geometry }) =>
   (geometry.type === 'Polygon' ? [geometry.coordinates] : geometry.coordinates).map(rings => rings.map(ring => ring.map(project)));
 const area = ring => Math.abs(ring.reduce((sum, [x, y], i) => sum + x * ring.at(i - 1)[1] - y * ring.at(i - 1)[0], 0)) / 2;
-const largestFirst = polygons => polygons.map(rings => [area(rings[0]), rings]).sort((a, b) => b[0] - a[0]).map(([, rings]) => rings);
+const largestFirst = polygons =>
+  polygons
+    .map(rings => [area(rings[0]), rings])
+    .sort((a, b) => b[0] - a[0])
+    .map(([, rings]) => rings);
 const boxOf = points =>
   points.reduce(
     ([left, top, right, bottom], [x, y]) => [Math.min(left, x), Math.min(top, y), Math.max(right, x), Math.max(bottom, y)],
@@ -86,7 +95,12 @@ function simplified(parts, step) {
   const geometries = parts.map(part => ({ type: 'MultiPolygon', coordinates: part.polygons }));
   const all = simplify(presimplify(topology({ parts: { type: 'GeometryCollection', geometries } })), step * step);
   return some =>
-    largestFirst(merge(all, some.map(part => all.objects.parts.geometries[parts.indexOf(part)])).coordinates.filter(rings => rings.length))
+    largestFirst(
+      merge(
+        all,
+        some.map(part => all.objects.parts.geometries[parts.indexOf(part)]),
+      ).coordinates.filter(rings => rings.length),
+    )
       .flat()
       .filter((ring, i) => i === 0 || area(ring) > 2 * step * step);
 }
@@ -135,7 +149,10 @@ function countryFile(country, found) {
     return line(known.has(code) ? code : '', kind, some.length === 1 ? some[0].centre : middle(box), box, rings);
   };
   const regions = groups(parts, part => part.region);
-  const districts = groups(parts.filter(part => known.has(part.own) && !regions.has(part.own)), part => part.own);
+  const districts = groups(
+    parts.filter(part => known.has(part.own) && !regions.has(part.own)),
+    part => part.own,
+  );
   return [
     line(country, 'COUNTRY', middle(whole), whole, []),
     ...[...regions].map(([code, some]) => outline(code, 'REGION', some)).sort(),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.launcher.process.Deadline;
@@ -84,11 +85,22 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
             for (String list : lists.keySet()) {
                 String[] roleAndPath = list.split(" ", 2);
                 Caller caller = Objects.requireNonNull(byRole.get(roleAndPath[0]), list);
-                differ(list, today(lists.get(list), licence), caller.json("/api/v1/" + roleAndPath[1]), differences);
+                JsonElement now = withoutAlerts(caller.json("/api/v1/" + roleAndPath[1]));
+                differ(list, today(lists.get(list), licence), now, differences);
             }
             return differences;
         });
         System.out.println("released-data: " + text(contents, "release") + ": " + lists.size() + " lists are the same");
+    }
+
+    /** The upgrade tells a brand of the codes that its consumers have already been warned of. */
+    private static JsonElement withoutAlerts(JsonElement answer) {
+        if (answer instanceof JsonArray rows) {
+            rows.asList()
+                    .removeIf(row -> row instanceof JsonObject fields
+                            && new JsonPrimitive("alert.raised").equals(fields.get("kind")));
+        }
+        return answer;
     }
 
     /** The demo's authorisations end within minutes of its licence. */

@@ -1,23 +1,23 @@
 package com.jitrace.acceptance.browser;
 
-import org.junit.jupiter.api.BeforeAll;
-import com.jitrace.acceptance.ClientAddresses;
-import com.jitrace.acceptance.FreshBrand;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import com.microsoft.playwright.Locator;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import com.jitrace.acceptance.TimeLimit;
-import java.net.URI;
-import java.io.UncheckedIOException;
-
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.acceptance.ClientAddresses;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.TimeLimit;
+import com.microsoft.playwright.Locator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a brand fears reaches its open overview by itself and names the partner; honest buyers raise nothing and read no warning. */
 class TroublesIT {
@@ -30,7 +30,8 @@ class TroublesIT {
     private static final int LINK = 3;
     private static final String HAMBURG = "DE-HH";
     private static final String MILAN = "IT-25";
-    private static final List<String> REGIONS = List.of(HAMBURG, "DE-BE", "DE-BY", "DE-NW", "DE-SN", "DE-HE", "SE-AB", "DK-84");
+    private static final List<String> REGIONS =
+            List.of(HAMBURG, "DE-BE", "DE-BY", "DE-NW", "DE-SN", "DE-HE", "SE-AB", "DK-84");
 
     @RegisterExtension
     static final FreshBrand site = new FreshBrand();
@@ -46,7 +47,8 @@ class TroublesIT {
                 .first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id");
         partner = new OrganisationClient(site, site.apiKey("distributor"));
         codes = Makers.released(site, brand, brand.id(OrganisationClient.Kind.PRODUCT), ITEMS);
-        batch = codes.getFirst()[0].substring(0, codes.getFirst()[0].indexOf('/'));
+        batch = brand.first(OrganisationClient.Kind.BATCH, "/api/v1/batches", "batch")
+                .id(OrganisationClient.Kind.BATCH);
         String to = ",\"to\":\"" + site.brand().party(site.partner()) + "\"";
         brand.post("/api/v1/shipments", items(0, RECEIVED - 1, to));
         brand.post("/api/v1/shipments", items(RECEIVED, ITEMS - 1, to));
@@ -57,7 +59,8 @@ class TroublesIT {
     }
 
     private static String items(int first, int last, String more) {
-        return "{\"batch\":\"%s\",\"first\":%d,\"last\":%d,\"region\":\"%s\"%s}".formatted(batch, first, last, HAMBURG, more);
+        return "{\"batch\":\"%s\",\"first\":%d,\"last\":%d,\"region\":\"%s\"%s}"
+                .formatted(batch, first, last, HAMBURG, more);
     }
 
     @Test
@@ -74,7 +77,8 @@ class TroublesIT {
 
             IntStream.range(0, 25).forEach(person -> check(REFILLED, HAMBURG));
             shows(desk, "CHECKS_AFTER_SALE", "One item sold by " + site.partnerName() + " was checked 25 times since");
-            assertThat(check(REFILLED, HAMBURG)).contains("class=\"verdict amber\"", "This code was checked 25 times since its sale.");
+            assertThat(check(REFILLED, HAMBURG))
+                    .contains("class=\"verdict amber\"", "This code was checked 25 times since its sale.");
 
             partner.post("/api/v1/receipts", """
                     {"codes":[],"count":true,"missing":["%s %d-%d"],"region":"%s"}""".formatted(batch, RECEIVED, ITEMS - 1, HAMBURG));
@@ -87,7 +91,10 @@ class TroublesIT {
 
             desk.shown("troubles-overview").click("all-alerts").shown("troubles-alerts");
             assertThat(desk.page().getByTestId("alert")).hasCount(5);
-            desk.click("to-thresholds").fill("amberPoints", "20").click("dry-run").isRefused("from 50 to 200");
+            desk.click("to-thresholds")
+                    .fill("amberPoints", "20")
+                    .click("dry-run")
+                    .isRefused("from 50 to 200");
             desk.fill("amberPoints", "50").click("dry-run").shown("troubles-thresholds");
             assertThat(desk.page().getByTestId("would-alerts")).hasText("2");
             assertThat(desk.page().getByTestId("would-lots")).hasText("1");
@@ -103,16 +110,22 @@ class TroublesIT {
     private static void shows(Desk desk, String kind, String words) {
         long begun = System.nanoTime();
         Locator alert = desk.page().locator("[data-testid=alert][data-kind=" + kind + "]");
-        alert.filter(new Locator.FilterOptions().setHasText(words)).waitFor(new Locator.WaitForOptions().setTimeout(60_000));
-        TimeLimit.check("troubles: " + kind + " is on the open overview", (System.nanoTime() - begun) / 1_000_000, ALERT_MILLIS_MAX);
+        alert.filter(new Locator.FilterOptions().setHasText(words))
+                .waitFor(new Locator.WaitForOptions().setTimeout(60_000));
+        TimeLimit.check(
+                "troubles: " + kind + " is on the open overview",
+                (System.nanoTime() - begun) / 1_000_000,
+                ALERT_MILLIS_MAX);
     }
 
     /** The page that one more person reads. */
     private static String check(int index, String region) {
         try {
-            HttpResponse<String> answer = site.send(HttpRequest.newBuilder(URI.create(codes.get(index)[LINK] + "?lang=en&region=" + region)).header("X-Forwarded-For", ClientAddresses.next())
-                    .header("User-Agent", "Mozilla/5.0 (Linux; Android 14) Mobile")
-                    .header("Accept", "text/html"));
+            HttpResponse<String> answer =
+                    site.send(HttpRequest.newBuilder(URI.create(codes.get(index)[LINK] + "?lang=en&region=" + region))
+                            .header("X-Forwarded-For", ClientAddresses.next())
+                            .header("User-Agent", "Mozilla/5.0 (Linux; Android 14) Mobile")
+                            .header("Accept", "text/html"));
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
             return answer.body();
         } catch (IOException e) {

@@ -1,7 +1,5 @@
 package com.jitrace.launcher.cli;
 
-import java.nio.charset.StandardCharsets;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.home.DataFolder;
@@ -9,6 +7,7 @@ import com.jitrace.launcher.process.PortHolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -1,33 +1,33 @@
 package com.jitrace.app.channel.flow;
 
-import com.jitrace.app.consumer.scananalysis.Addition;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.channel.alert.AlertFilter;
-import java.util.Arrays;
-import org.junit.jupiter.api.BeforeAll;
-import com.jitrace.app.channel.detection.ChoosingThresholds;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
 import com.jitrace.app.channel.alert.ListingAlerts;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.channel.detection.ChoosingThresholds;
+import com.jitrace.app.channel.detection.ThresholdDryRun;
+import com.jitrace.app.consumer.scananalysis.Addition;
+import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.rules.TestSize;
-import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.jitrace.app.consumer.scananalysis.Level;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A brand with a million checks in a year (a tenth in the small size): what its pages read, its dry run, and the model of one check. */
 @Tag("benchmark")
@@ -49,7 +49,10 @@ class MillionChecksIT {
         Databases databases = APPLICATION.the(Databases.class);
         databases.of(BRAND.id(), session -> new YearOfChecks(session, CHECKS, today).fill());
         // the server would update the statistics only some seconds after so many new rows
-        databases.of(BRAND.id(), session -> Sql.of("ANALYZE TABLE item_check_day, check_day, item_sighting, alert").texts(session));
+        databases.of(
+                BRAND.id(),
+                session -> Sql.of("ANALYZE TABLE item_check_day, check_day, item_sighting, alert")
+                        .texts(session));
     }
 
     @ParameterizedTest
@@ -61,8 +64,14 @@ class MillionChecksIT {
 
     @Test
     void itsFiltersAreReadInTime() {
-        measure("channels, a product's year", PAGE_MILLIS_MAX, () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
-        measure("channels, a partner's year", PAGE_MILLIS_MAX, () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
+        measure(
+                "channels, a product's year",
+                PAGE_MILLIS_MAX,
+                () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
+        measure(
+                "channels, a partner's year",
+                PAGE_MILLIS_MAX,
+                () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
     }
 
     /** All that the page reads. */
@@ -87,7 +96,8 @@ class MillionChecksIT {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
         });
-        AlertFilter searched = new AlertFilter(true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
+        AlertFilter searched = new AlertFilter(
+                true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
         measure("page 90 of a search in the alerts", PAGE_MILLIS_MAX, () -> {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.all()).hasSize(YearOfChecks.PARTNERS);
@@ -108,7 +118,9 @@ class MillionChecksIT {
     /** Codes that are checked 200 times in 50 days and regions, which is the most that a score remembers. */
     @Test
     void theModelOfACheckCostsLittle() {
-        List<Addition.Reader> readers = IntStream.range(0, 200).mapToObj(check -> new Addition.Reader("XX-" + check / 4)).toList();
+        List<Addition.Reader> readers = IntStream.range(0, 200)
+                .mapToObj(check -> new Addition.Reader("XX-" + check / 4))
+                .toList();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begin = threads.getCurrentThreadCpuTime();
         for (int code = 0; code < CHECKS / readers.size(); code++) {
@@ -134,7 +146,8 @@ class MillionChecksIT {
         }
         long first = millis[0];
         Arrays.sort(millis);
-        System.out.printf("%,d checks, %s: first %d ms, median %d ms, worst %d ms (limit %,d ms)%n",
+        System.out.printf(
+                "%,d checks, %s: first %d ms, median %d ms, worst %d ms (limit %,d ms)%n",
                 CHECKS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1], millisMax);
         assertThat(millis[ROUNDS / 2]).as(what).isLessThanOrEqualTo(millisMax);
     }

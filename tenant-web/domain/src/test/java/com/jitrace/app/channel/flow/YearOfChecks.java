@@ -1,12 +1,12 @@
 package com.jitrace.app.channel.flow;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.Locale;
-import org.hibernate.Session;
-import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /**
  * Fills a brand's tables by SQL with a year of checks. Six items have ten checks, and one check in fifty is of one of 500 copied codes. There are 50
@@ -22,7 +22,8 @@ record YearOfChecks(Session session, int checks, long today) {
     private static final int COPIED_CODES = 500;
     private static final int LOT_ITEMS = 500;
     private static final List<String> PROVINCES = Stream.of(
-                    "AH BJ CQ FJ GD GS GX GZ HA HB HE HI HL HN JL JS JX LN NM NX QH SC SD SH SN SX TJ XJ XZ YN ZJ".split(" ", -1))
+                    "AH BJ CQ FJ GD GS GX GZ HA HB HE HI HL HN JL JS JX LN NM NX QH SC SD SH SN SX TJ XJ XZ YN ZJ"
+                            .split(" ", -1))
             .map(province -> "CN-" + province)
             .toList();
 
@@ -32,37 +33,51 @@ record YearOfChecks(Session session, int checks, long today) {
     }
 
     boolean fill() {
-        Sql.of("INSERT INTO product (id, gtin, name, sheet, sheet_hash, created_at) SELECT ?, LPAD(n, 14, '0'), CONCAT('Product ', n), '{}', '', 0 FROM ?",
-                idOf("n"), numbers(PRODUCTS)).execute(session);
-        Sql.of("INSERT INTO partner (party_id, name, created_at) SELECT ?, CONCAT('Partner ', n), 0 FROM ?", idOf("n"), numbers(PARTNERS)).execute(session);
+        Sql.of(
+                        "INSERT INTO product (id, gtin, name, sheet, sheet_hash, created_at) SELECT ?, LPAD(n, 14, '0'), CONCAT('Product ', n), '{}', '', 0 FROM ?",
+                        idOf("n"),
+                        numbers(PRODUCTS))
+                .execute(session);
+        Sql.of(
+                        "INSERT INTO partner (party_id, name, created_at) SELECT ?, CONCAT('Partner ', n), 0 FROM ?",
+                        idOf("n"),
+                        numbers(PARTNERS))
+                .execute(session);
         Sql.of("CREATE TEMPORARY TABLE made ?", madeChecks()).execute(session);
         Sql.of("""
                 INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims)
-                SELECT '7F3KQ', item, epoch_day, stage, place, guessed, COUNT(*), 0, 0 FROM made GROUP BY item, epoch_day, stage, place, guessed""")
-                .execute(session);
+                SELECT '7F3KQ', item, epoch_day, stage, place, guessed, COUNT(*), 0, 0 FROM made GROUP BY item, epoch_day, stage, place, guessed""").execute(session);
         Sql.of("""
                 INSERT INTO check_day (epoch_day, product_id, place, checks, guessed)
-                SELECT epoch_day, ?, place, COUNT(*), SUM(guessed) FROM made GROUP BY epoch_day, product, place""", idOf("product"))
-                .execute(session);
+                SELECT epoch_day, ?, place, COUNT(*), SUM(guessed) FROM made GROUP BY epoch_day, product, place""", idOf("product")).execute(session);
         Sql.of("""
                 INSERT INTO item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day)
                 SELECT '7F3KQ', item, ?, place, guessed, IF(place = MIN(origin), 'NONE', 'OUTSIDE'), ?, CONCAT('L', MIN(lot)), MIN(origin), MIN(epoch_day)
-                FROM made WHERE stage = 'released' AND place <> '' GROUP BY item, place, guessed""", idOf("MIN(holder)"), idOf("MIN(product)"))
-                .execute(session);
+                FROM made WHERE stage = 'released' AND place <> '' GROUP BY item, place, guessed""", idOf("MIN(holder)"), idOf("MIN(product)")).execute(session);
         Sql.of("DROP TEMPORARY TABLE made").execute(session);
         Sql.of("""
                 INSERT INTO alert (kind, subject, strength, partner, product_id, lot, ref, item_index, items, times, places, reasons, opened_at, changed_at)
-                SELECT 'COPY', CONCAT('7F3KQ/', n), n % 3, ?, ?, '', '7F3KQ', n, 1, 5 + n % 40, 'CN-GD CN-SC', '', n, n FROM ?""",
-                idOf("n % " + PARTNERS), idOf("n % " + PRODUCTS), numbers(ALERTS)).execute(session);
+                SELECT 'COPY', CONCAT('7F3KQ/', n), n % 3, ?, ?, '', '7F3KQ', n, 1, 5 + n % 40, 'CN-GD CN-SC', '', n, n FROM ?""", idOf("n % " + PARTNERS), idOf("n % " + PRODUCTS), numbers(ALERTS))
+                .execute(session);
         return true;
     }
 
     /** One row for each check. The items of a lot are checked within two months. */
     private Sql madeChecks() {
         int items = checks * 6 / 10;
-        Sql drawn = Sql.of("SELECT n, IF(n % 50 = 0, n DIV 50 % ? * ? + 1, n % ?) AS item, ? AS source, ? AS away, ? AS anywhere, ? AS later FROM ?",
-                COPIED_CODES, items / COPIED_CODES, items, chance(1, 100), chance(2, 100), chance(3, PROVINCES.size()), chance(4, 60), numbers(checks));
-        Sql ofLots = Sql.of("SELECT drawn.*, item DIV ? AS lot, CRC32(item DIV ?) % ? AS holder FROM (?) drawn", LOT_ITEMS, LOT_ITEMS, PARTNERS, drawn);
+        Sql drawn = Sql.of(
+                "SELECT n, IF(n % 50 = 0, n DIV 50 % ? * ? + 1, n % ?) AS item, ? AS source, ? AS away, ? AS anywhere, ? AS later FROM ?",
+                COPIED_CODES,
+                items / COPIED_CODES,
+                items,
+                chance(1, 100),
+                chance(2, 100),
+                chance(3, PROVINCES.size()),
+                chance(4, 60),
+                numbers(checks));
+        Sql ofLots = Sql.of(
+                "SELECT drawn.*, item DIV ? AS lot, CRC32(item DIV ?) % ? AS holder FROM (?) drawn",
+                LOT_ITEMS, LOT_ITEMS, PARTNERS, drawn);
         Sql origin = Sql.of("ELT(1 + holder % ?, ?)", PROVINCES.size(), PROVINCES);
         return Sql.of("""
                 SELECT item, lot, holder, lot % ? AS product, ? - (item * 365 DIV ? + later) % 365 AS epoch_day,
@@ -82,8 +97,13 @@ record YearOfChecks(Session session, int checks, long today) {
 
     /** A table whose column n counts from 0; up to a million rows. */
     private static Sql numbers(int count) {
-        String thousand = IntStream.range(0, 1_000).mapToObj(n -> "SELECT " + n + " AS n").collect(Collectors.joining(" UNION ALL "));
-        return Sql.of("(SELECT high.n * 1000 + low.n AS n FROM (" + thousand + ") high, (" + thousand + ") low"
-                + " WHERE high.n * 1000 < ? AND high.n * 1000 + low.n < ?) numbers", count, count);
+        String thousand = IntStream.range(0, 1_000)
+                .mapToObj(n -> "SELECT " + n + " AS n")
+                .collect(Collectors.joining(" UNION ALL "));
+        return Sql.of(
+                "(SELECT high.n * 1000 + low.n AS n FROM (" + thousand + ") high, (" + thousand + ") low"
+                        + " WHERE high.n * 1000 < ? AND high.n * 1000 + low.n < ?) numbers",
+                count,
+                count);
     }
 }

@@ -206,7 +206,7 @@ class ItemPageTest {
         ItemPage old = page(
                 with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of()), State.OPEN),
                 Language.CHINESE);
-        assertThat(old.notes()).containsExactly("记录于2分钟前得到确认，此后的内容未包含在本次回答中。");
+        assertThat(old.notes()).containsExactly("记录于2分钟前得到确认，此后的内容未包含在本次结果中。");
         ItemPage still = page(
                 with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 7_500, List.of(), true), State.OPEN),
                 Language.ENGLISH);
@@ -217,7 +217,7 @@ class ItemPageTest {
         ItemPage stillOld = page(
                 with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of(), true), State.OPEN),
                 Language.CHINESE);
-        assertThat(stillOld.notes()).containsExactly("网络目前没有确认任何新内容。", "记录于2分钟前得到确认，此后的内容未包含在本次回答中。");
+        assertThat(stillOld.notes()).containsExactly("网络目前没有确认任何新内容。", "记录于2分钟前得到确认，此后的内容未包含在本次结果中。");
         ItemPage stale = page(
                 with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 600_000, List.of()), State.OPEN),
                 Language.ENGLISH);

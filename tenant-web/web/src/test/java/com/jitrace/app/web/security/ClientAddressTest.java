@@ -3,8 +3,6 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.session.KeptSessions;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.TrustedProxies;
@@ -12,11 +10,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ClientAddressTest {
@@ -84,6 +78,7 @@ class ClientAddressTest {
     private static String seenBehindTheFilter(String peer, Map<String, String> headers)
             throws IOException, ServletException {
         Map<String, String> settings = Map.of("JITRACE_PROXIES", "127.0.0.1");
-        return FakeWeb.behindTheFilter(WebSettings.from(name -> null, settings::get), FakeWeb.from(peer, headers), ClientAddress::of);
+        return FakeWeb.behindTheFilter(
+                WebSettings.from(name -> null, settings::get), FakeWeb.from(peer, headers), ClientAddress::of);
     }
 }

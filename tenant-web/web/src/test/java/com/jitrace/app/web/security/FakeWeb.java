@@ -1,18 +1,14 @@
 package com.jitrace.app.web.security;
 
-import java.util.ArrayList;
-import com.jitrace.app.organisation.account.CurrentUser;
-import java.util.function.Function;
-import java.io.IOException;
-import com.jitrace.app.organisation.session.KeptSessions;
-import java.util.Random;
-import jakarta.servlet.ServletException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.session.KeptSessions;
 import com.jitrace.app.web.security.operation.RestOperations;
 import com.jitrace.app.web.testing.WebBeans;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ReadListener;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -21,15 +17,19 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Requests and answers without a container, with only what the security filter needs. */
@@ -73,13 +73,17 @@ final class FakeWeb {
     }
 
     /** What a servlet behind the security filter reads from this request, which must reach it. */
-    static String behindTheFilter(WebSettings settings, HttpServletRequest request, Function<HttpServletRequest, String> reading)
+    static String behindTheFilter(
+            WebSettings settings, HttpServletRequest request, Function<HttpServletRequest, String> reading)
             throws IOException, ServletException {
         KeptSessions none = fake(KeptSessions.class, (proxy, called, arguments) -> Optional.empty());
         Sessions sessions = new Sessions(false, new Random(1), account -> Optional.empty(), none);
         List<String> seen = new ArrayList<>();
         new SecurityFilter(settings, sessions, new CurrentUser() {}, new Random(1), OPERATIONS)
-                .doFilter(request, new Answer().response(), (passed, response) -> seen.add(reading.apply((HttpServletRequest) passed)));
+                .doFilter(
+                        request,
+                        new Answer().response(),
+                        (passed, response) -> seen.add(reading.apply((HttpServletRequest) passed)));
         assertThat(seen).hasSize(1);
         return seen.getFirst();
     }

@@ -1,24 +1,24 @@
 package com.jitrace.app.web.security;
 
-import java.util.Arrays;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import com.jitrace.app.web.security.address.RegionSources;
-import jakarta.servlet.ServletException;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import com.jitrace.app.web.security.address.UnlistedProxyWarning;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.web.security.address.RegionSources;
+import com.jitrace.app.web.security.address.UnlistedProxyWarning;
+import jakarta.servlet.ServletException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the security filter guesses about the region of a request. */
 class RegionGuessTest {
@@ -34,11 +34,18 @@ class RegionGuessTest {
     private final Map<String, String> settings = new HashMap<>(Map.of("JITRACE_PROXIES", PROXY));
     private final SmallAddressDatabase database = new SmallAddressDatabase()
             .with("198.51.100", Map.of("country", CHINA, "subdivisions", List.of(Map.of("iso_code", "GD"))))
-            .with("203.0.113", Map.of("country", Map.of("iso_code", "DE"), "subdivisions", List.of(Map.of("names", Map.of("en", "Hamburg")))));
+            .with(
+                    "203.0.113",
+                    Map.of(
+                            "country",
+                            Map.of("iso_code", "DE"),
+                            "subdivisions",
+                            List.of(Map.of("names", Map.of("en", "Hamburg")))));
 
     @Test
     void withoutASettingNothingIsGuessed() throws Exception {
-        assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_GUANGDONG, "X-Region", "CN-GD"))).isEmpty();
+        assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_GUANGDONG, "X-Region", "CN-GD")))
+                .isEmpty();
     }
 
     @Test
@@ -48,18 +55,27 @@ class RegionGuessTest {
         assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_HAMBURG))).isEqualTo("DE-HH");
         assertThat(guess(IN_GUANGDONG, Map.of("X-Forwarded-For", IN_HAMBURG))).isEqualTo("CN-GD");
         assertThat(guess(UNLISTED, Map.of())).isEmpty();
-        assertThat(guess("c633:6407::1", Map.of())).as("IPv6 with the first bits of a known network").isEmpty();
+        assertThat(guess("c633:6407::1", Map.of()))
+                .as("IPv6 with the first bits of a known network")
+                .isEmpty();
     }
 
     @Test
     void aPointTellsARegionOnlyIfItIsExact() throws Exception {
-        use(new SmallAddressDatabase().with("198.51.100", atChengdu(20)).with("203.0.113", atChengdu(1_000)).bytes());
+        use(new SmallAddressDatabase()
+                .with("198.51.100", atChengdu(20))
+                .with("203.0.113", atChengdu(1_000))
+                .bytes());
         assertThat(guess("198.51.100.1", Map.of())).isEqualTo("CN-SC");
         assertThat(guess("203.0.113.1", Map.of())).isEmpty();
     }
 
     private static Map<String, ?> atChengdu(int kilometres) {
-        return Map.of("country", CHINA, "location", Map.of("latitude", 30.66, "longitude", 104.06, "accuracy_radius", kilometres));
+        return Map.of(
+                "country",
+                CHINA,
+                "location",
+                Map.of("latitude", 30.66, "longitude", 104.06, "accuracy_radius", kilometres));
     }
 
     @Test
@@ -83,7 +99,8 @@ class RegionGuessTest {
     }
 
     private void assertFileIsRefused() {
-        assertThatThrownBy(this::read).isInstanceOf(UncheckedIOException.class)
+        assertThatThrownBy(this::read)
+                .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContainingAll("JITRACE_ADDRESS_DATABASE", folder.toString(), "download and unpack it again");
     }
 
@@ -91,8 +108,10 @@ class RegionGuessTest {
     void aHeaderCountsOnlyFromAListedProxyAndGoesBeforeTheFile() throws Exception {
         use(database.bytes());
         settings.put("JITRACE_REGION_HEADERS", "X-Region");
-        assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_HAMBURG, "X-Region", "cn-sc"))).isEqualTo("CN-SC");
-        assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_HAMBURG, "X-Region", "CN"))).isEqualTo("DE-HH");
+        assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_HAMBURG, "X-Region", "cn-sc")))
+                .isEqualTo("CN-SC");
+        assertThat(guess(PROXY, Map.of("X-Forwarded-For", IN_HAMBURG, "X-Region", "CN")))
+                .isEqualTo("DE-HH");
         assertThat(guess(IN_HAMBURG, Map.of("X-Region", "CN-SC"))).isEqualTo("DE-HH");
         assertThat(guess(UNLISTED, Map.of("X-Region", "CN-SC"))).isEmpty();
     }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.security;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.nio.charset.StandardCharsets;
 
 /** Writes an MMDB file of IPv4 networks with 24 bits, after the MaxMind DB File Format Specification 2.0. */
 final class SmallAddressDatabase {
@@ -23,6 +23,7 @@ final class SmallAddressDatabase {
 
     /** The two branches of each node: another node, NO_ENTRY, or an entry's offset with its bits inverted. */
     private final List<int[]> nodes = new ArrayList<>();
+
     private final ByteArrayOutputStream entries = new ByteArrayOutputStream();
 
     SmallAddressDatabase() {
@@ -31,7 +32,9 @@ final class SmallAddressDatabase {
 
     /** @param network like 198.51.100 */
     SmallAddressDatabase with(String network, Map<String, ?> entry) {
-        int bits = Arrays.stream(network.split("\\.", -1)).mapToInt(Integer::parseInt).reduce(0, (high, low) -> high << 8 | low);
+        int bits = Arrays.stream(network.split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .reduce(0, (high, low) -> high << 8 | low);
         int[] node = nodes.getFirst();
         for (int shift = NETWORK_BITS - 1; shift > 0; shift--) {
             int branch = bits >> shift & 1;
@@ -62,16 +65,27 @@ final class SmallAddressDatabase {
         file.writeBytes(tree.array());
         file.writeBytes(entries.toByteArray());
         file.writeBytes("\u00ab\u00cd\u00efMaxMind.com".getBytes(StandardCharsets.ISO_8859_1));
-        write(file, Map.of(
-                "binary_format_major_version", (short) 2,
-                "binary_format_minor_version", (short) 0,
-                "build_epoch", 1L,
-                "database_type", "Test-City",
-                "description", Map.of("en", "for tests"),
-                "ip_version", (short) 4,
-                "languages", List.of("en"),
-                "node_count", nodes.size(),
-                "record_size", (short) Integer.SIZE));
+        write(
+                file,
+                Map.of(
+                        "binary_format_major_version",
+                        (short) 2,
+                        "binary_format_minor_version",
+                        (short) 0,
+                        "build_epoch",
+                        1L,
+                        "database_type",
+                        "Test-City",
+                        "description",
+                        Map.of("en", "for tests"),
+                        "ip_version",
+                        (short) 4,
+                        "languages",
+                        List.of("en"),
+                        "node_count",
+                        nodes.size(),
+                        "record_size",
+                        (short) Integer.SIZE));
         return file.toByteArray();
     }
 
@@ -85,10 +99,14 @@ final class SmallAddressDatabase {
     private static void write(ByteArrayOutputStream out, Object value) {
         switch (value) {
             case String text -> field(out, TEXT, text.getBytes(StandardCharsets.UTF_8));
-            case Double number -> field(out, DOUBLE, ByteBuffer.allocate(8).putDouble(number).array());
-            case Short number -> field(out, UINT16, ByteBuffer.allocate(2).putShort(number).array());
-            case Integer number -> field(out, UINT32, ByteBuffer.allocate(4).putInt(number).array());
-            case Long number -> field(out, UINT64, ByteBuffer.allocate(8).putLong(number).array());
+            case Double number ->
+                field(out, DOUBLE, ByteBuffer.allocate(8).putDouble(number).array());
+            case Short number ->
+                field(out, UINT16, ByteBuffer.allocate(2).putShort(number).array());
+            case Integer number ->
+                field(out, UINT32, ByteBuffer.allocate(4).putInt(number).array());
+            case Long number ->
+                field(out, UINT64, ByteBuffer.allocate(8).putLong(number).array());
             case List<?> list -> {
                 head(out, ARRAY, list.size());
                 list.forEach(element -> write(out, element));

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.DaySum;
+import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Texts;
-import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -16,11 +16,11 @@ final class TrendChart {
         DateTimeFormatter format = DateTimeFormatter.ofPattern(
                 texts.say("flows.trend.day"), texts.language().locale());
         List<String> labels = days.stream().map(sum -> format.format(sum.day())).toList();
-        return Json.createObjectBuilder()
-                .add("labels", Json.createArrayBuilder(labels))
+        return JsonFactory.object()
+                .add("labels", JsonFactory.array(labels))
                 .add(
                         "datasets",
-                        Json.createArrayBuilder()
+                        JsonFactory.array()
                                 .add(series(
                                         "outside", days, sum -> sum.outside().items(), texts))
                                 .add(series("named", days, sum -> sum.checks().named(), texts))
@@ -32,9 +32,9 @@ final class TrendChart {
     }
 
     private static JsonObjectBuilder series(String id, List<DaySum> days, Function<DaySum, Long> value, Texts texts) {
-        return Json.createObjectBuilder()
+        return JsonFactory.object()
                 .add("id", id)
                 .add("label", texts.say("flows.column." + id))
-                .add("data", Json.createArrayBuilder(days.stream().map(value).toList()));
+                .add("data", JsonFactory.array(days.stream().map(value).toList()));
     }
 }

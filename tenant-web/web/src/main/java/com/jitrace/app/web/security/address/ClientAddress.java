@@ -47,6 +47,11 @@ public final class ClientAddress {
                         .isPresent();
     }
 
+    /** Whether the request names a client for whom it asks. */
+    static boolean isForwarded(HttpServletRequest request) {
+        return request.getHeader("Forwarded") != null || request.getHeader("X-Forwarded-For") != null;
+    }
+
     static Optional<InetAddress> peer(HttpServletRequest request) {
         return Optional.ofNullable(request.getRemoteAddr())
                 .map(address -> address.replaceFirst("%.*", ""))

@@ -20,7 +20,7 @@ public final class UnlistedProxyWarning {
 
     /** Returns whether this request caused the warning. */
     public boolean examine(HttpServletRequest request) {
-        if (given.get() || (request.getHeader("X-Forwarded-For") == null && request.getHeader("Forwarded") == null)) {
+        if (given.get() || !ClientAddress.isForwarded(request)) {
             return false;
         }
         Optional<InetAddress> unlisted =

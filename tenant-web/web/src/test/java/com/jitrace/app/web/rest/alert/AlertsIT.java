@@ -1,7 +1,5 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.organisation.tenancy.Sql;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alerts;
@@ -9,6 +7,7 @@ import com.jitrace.app.channel.detection.WatchingShipments;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -181,8 +180,12 @@ class AlertsIT {
     void fiveHundredChecksFromOneDeskWithInventedPlacesWarnNobody() {
         Batch bottles = atWest(1);
 
-        IntStream.range(0, 500).forEach(i -> check(
-                bottles, 0, PROVINCES.get(i % PROVINCES.size()), new Visit("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
+        IntStream.range(0, 500)
+                .forEach(i -> check(
+                        bottles,
+                        0,
+                        PROVINCES.get(i % PROVINCES.size()),
+                        new Visit("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
 
         assertThat(alerts()).isEmpty();
         assertThat(bottles.state(0)).isEqualTo("OPEN");
@@ -282,7 +285,8 @@ class AlertsIT {
     /** The clock is shared with other tests, whose authorisations would end. */
     private static void backdate(int alert, Duration time) {
         APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
-            Sql.of("UPDATE alert SET changed_at = changed_at - ? WHERE id = ?", time.toMillis(), alert).execute(session);
+            Sql.of("UPDATE alert SET changed_at = changed_at - ? WHERE id = ?", time.toMillis(), alert)
+                    .execute(session);
             return true;
         });
     }

@@ -1,35 +1,36 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.web.testing.ApiClient;
-import java.util.concurrent.atomic.AtomicInteger;
-import com.jitrace.app.web.testing.Batch;
-import org.junit.jupiter.api.BeforeAll;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelTable;
-import java.util.stream.Collectors;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
 import com.jitrace.app.channel.flow.ExportingChannels;
-import java.util.stream.IntStream;
-import com.jitrace.app.text.Language;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.jitrace.app.web.testing.Reply;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.web.testing.TestPartner;
-import org.junit.jupiter.params.provider.ValueSource;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sums of a brand whose Sichuan distributor sells into Guangdong. Its checks are made once, and the tests only read. */
 class ChannelsIT {
@@ -107,10 +108,12 @@ class ChannelsIT {
     void filtersNarrowTheSums() {
         assertThat(rows("partners?days=1", "party")).containsExactly(party(WEST));
         assertThat(rows("places?product=" + AUTUMN.product(), "place checks")).containsExactly("CN-BJ 1");
-        assertThat(rows("places?partner=" + party(WEST), "place checks outside")).containsExactly("CN-GD 4 4", "CN-BJ 1 1", "CN-SC 1 0");
+        assertThat(rows("places?partner=" + party(WEST), "place checks outside"))
+                .containsExactly("CN-GD 4 4", "CN-BJ 1 1", "CN-SC 1 0");
         assertThat(rows("flows?place=cn-gd", "from to")).containsExactly("CN-SC CN-GD");
         assertThat(rows("places?place=CN", "place")).containsExactly(GUANGDONG, BEIJING, SICHUAN);
-        assertThat(rows("places?place=%E9%85%92&product=%E9%85%92&partner=%27", "place")).isEmpty();
+        assertThat(rows("places?place=%E9%85%92&product=%E9%85%92&partner=%27", "place"))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -125,7 +128,8 @@ class ChannelsIT {
     @ValueSource(strings = {"places", "flows", "partners", "days"})
     void theBrandsAuditorReadsThemButNoPartnerClerkOrVisitor(String table) {
         String path = "channels/" + table;
-        assertThat(ApiClient.of(BRAND.organisation.person(Role.AUDITOR)).list(path)).isEqualTo(BRAND.user.list(path));
+        assertThat(ApiClient.of(BRAND.organisation.person(Role.AUDITOR)).list(path))
+                .isEqualTo(BRAND.user.list(path));
         WEST.distributor.get(path).expect(403);
         BRAND.clerk.get(path).expect(403);
         ApiClient.VISITOR.get(path).expect(401);
@@ -133,8 +137,10 @@ class ChannelsIT {
 
     @Test
     void anotherBrandAndAPartnersAuditorSeeNothingOfThem() {
-        for (ApiClient other : List.of(TestBrand.shared().admin, ApiClient.of(WEST.organisation.person(Role.AUDITOR)))) {
-            assertThat(other.list("channels/places?product=" + SPRING.product())).isEmpty();
+        for (ApiClient other :
+                List.of(TestBrand.shared().admin, ApiClient.of(WEST.organisation.person(Role.AUDITOR)))) {
+            assertThat(other.list("channels/places?product=" + SPRING.product()))
+                    .isEmpty();
             assertThat(other.list("channels/partners?partner=" + party(WEST))).isEmpty();
         }
     }
@@ -142,14 +148,19 @@ class ChannelsIT {
     @Test
     void theFilesHaveTheSameFiguresAndNamesStayText() {
         assertThat(csv(ChannelTable.PARTNERS, Language.ENGLISH).get(1))
-                .startsWith("\"'" + WEST.organisation.name().replace("\"", "\"\"") + "\",4,1,5,80,\"Guangdong, China; Beijing, China\",");
+                .startsWith("\"'" + WEST.organisation.name().replace("\"", "\"\"")
+                        + "\",4,1,5,80,\"Guangdong, China; Beijing, China\",");
         assertThat(csv(ChannelTable.PLACES, Language.ENGLISH))
                 .startsWith(
                         "\uFEFFRegion,Region code,Checks,Place named,Place guessed,Items outside their territory,Of them by a guess",
                         "\"Guangdong, China\",CN-GD,6,5,1,4,1")
                 .contains("Place unknown,\"\",1,0,0,0,0");
         assertThat(csv(ChannelTable.FLOWS, Language.CHINESE).get(1)).matches(".*四川.*,CN-SC,.*广东.*,CN-GD,4,1");
-        assertThat(csv(ChannelTable.DAYS, Language.ENGLISH)).hasSize(31).last().asString().endsWith(",9,7,1,4,1");
+        assertThat(csv(ChannelTable.DAYS, Language.ENGLISH))
+                .hasSize(31)
+                .last()
+                .asString()
+                .endsWith(",9,7,1,4,1");
     }
 
     @Test
@@ -159,7 +170,9 @@ class ChannelsIT {
         Verdict neverChecked = check(SPRING, 6, "", notCounted);
         assertThat(guessed.state()).isEqualTo(neverChecked.state());
         assertThat(guessed).isEqualTo(check(SPRING, 3, "", notCounted));
-        assertThat(check(SPRING, 3, GUANGDONG, notCounted).state()).as("the same place, named").isNotEqualTo(guessed.state());
+        assertThat(check(SPRING, 3, GUANGDONG, notCounted).state())
+                .as("the same place, named")
+                .isNotEqualTo(guessed.state());
     }
 
     @Test
@@ -169,14 +182,22 @@ class ChannelsIT {
     }
 
     private static List<String> columnsWith(String text) {
-        return APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> Sql.of(
-                        "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = DATABASE()")
-                .list(session, row -> List.of(row.getString(1), row.getString(2)))
-                .stream()
-                .filter(column -> Sql.of("SELECT COUNT(*) FROM `" + column.getFirst() + "` WHERE CAST(`" + column.getLast() + "` AS BINARY) LIKE ?",
-                        Sql.containing(text)).number(session) > 0)
-                .map(column -> String.join(".", column))
-                .toList());
+        return APPLICATION
+                .the(Databases.class)
+                .of(
+                        BRAND.organisation.id(),
+                        session -> Sql.of(
+                                        "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = DATABASE()")
+                                .list(session, row -> List.of(row.getString(1), row.getString(2)))
+                                .stream()
+                                .filter(column -> Sql.of(
+                                                        "SELECT COUNT(*) FROM `" + column.getFirst() + "` WHERE CAST(`"
+                                                                + column.getLast() + "` AS BINARY) LIKE ?",
+                                                        Sql.containing(text))
+                                                .number(session)
+                                        > 0)
+                                .map(column -> String.join(".", column))
+                                .toList());
     }
 
     private static Visit phone() {
@@ -184,7 +205,13 @@ class ChannelsIT {
     }
 
     private static Verdict check(Batch batch, int index, String region, Visit visit) {
-        return APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), Optional.of(region).filter(named -> !named.isEmpty()), visit);
+        return APPLICATION
+                .the(Verifying.class)
+                .check(
+                        Optional.empty(),
+                        batch.code(index),
+                        Optional.of(region).filter(named -> !named.isEmpty()),
+                        visit);
     }
 
     private static String party(TestPartner partner) {
@@ -202,6 +229,11 @@ class ChannelsIT {
 
     private static List<String> csv(ChannelTable table, Language language) {
         ChannelFilter all = new ChannelFilter(ChannelFilter.USUAL_DAYS, "", "", "");
-        return BRAND.organisation.as(Role.BRAND_USER, () -> APPLICATION.the(ExportingChannels.class).csv(table, all, language)).lines().toList();
+        return BRAND.organisation
+                .as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION.the(ExportingChannels.class).csv(table, all, language))
+                .lines()
+                .toList();
     }
 }
