@@ -47,7 +47,7 @@ class TroublesIT {
                 .first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id");
         partner = new OrganisationClient(site, site.apiKey("distributor"));
         codes = Makers.released(site, brand, brand.id(OrganisationClient.Kind.PRODUCT), ITEMS);
-        batch = brand.first(OrganisationClient.Kind.BATCH, "/api/v1/batches", "batch")
+        batch = brand.first(OrganisationClient.Kind.BATCH, "/api/v1/batches", "ref")
                 .id(OrganisationClient.Kind.BATCH);
         String to = ",\"to\":\"" + site.brand().party(site.partner()) + "\"";
         brand.post("/api/v1/shipments", items(0, RECEIVED - 1, to));
@@ -98,7 +98,17 @@ class TroublesIT {
             desk.fill("amberPoints", "50").click("dry-run").shown("troubles-thresholds");
             assertThat(desk.page().getByTestId("would-alerts")).hasText("2");
             assertThat(desk.page().getByTestId("would-lots")).hasText("1");
+            theMapShowsTheDiversion(desk);
         }
+    }
+
+    private static void theMapShowsTheDiversion(Desk desk) {
+        desk.open("flows").shown("troubles-channels");
+        assertThat(desk.page().getByTestId("rank")).containsText(site.partnerName());
+        assertThat(desk.page().getByTestId("flow").filter(new Locator.FilterOptions().setHasText("Lombardy")))
+                .containsText("Items: 30");
+        assertThat(desk.click("by-flows").download("export"))
+                .contains(HAMBURG + ",\"Lombardy, Italy\"," + MILAN + ",30,0");
     }
 
     /** A parcel to another town, a present abroad, and a second scan at home. */

@@ -51,8 +51,8 @@ public class ThresholdsPage {
         this.redByHand = redByHand;
     }
 
-    public Optional<ThresholdDryRun> tried() {
-        return Optional.ofNullable(tried);
+    public @Nullable ThresholdDryRun tried() {
+        return tried;
     }
 
     public void dryRun() {

@@ -34,7 +34,8 @@ class AlertsIT {
     private static final TestPartner SOUTH = distributor("Guangdong trade", GUANGDONG);
     private static final AtomicInteger SUBNETS = new AtomicInteger();
 
-    private final String product = BRAND.product("Spring " + SUBNETS.incrementAndGet());
+    private final String name = "Spring " + SUBNETS.incrementAndGet();
+    private final String product = BRAND.product(name);
 
     private static TestPartner distributor(String name, String region) {
         TestPartner partner = BRAND.newPartner(name);
@@ -58,7 +59,7 @@ class AlertsIT {
                         .read("alerts/" + alert.getInt("id") + "?lang=zh-CN")
                         .getString("title"))
                 .isEqualTo("疑似窜货");
-        assertThat(notices(alert)).hasSize(1);
+        assertThat(notices()).hasSize(1);
 
         SOUTH.distributor
                 .with("Idempotency-Key", "till-1")
@@ -86,14 +87,14 @@ class AlertsIT {
         assertThat(alert.getInt("times")).isEqualTo(40);
         assertThat(alert.getJsonArray("places")).hasSize(8);
         assertThat(alert.getString("strength")).isEqualTo("MEDIUM");
-        assertThat(notices(alert)).isEmpty();
+        assertThat(notices()).isEmpty();
 
         pass(Duration.ofDays(1));
         IntStream.range(0, 3).forEach(i -> check(bottles, 0, GUANGDONG));
 
-        assertThat(bottles.state(0)).isEqualTo("REPEATED");
         assertThat(only("COPY", WEST).getString("strength")).isEqualTo("STRONG");
-        assertThat(notices(alert)).hasSize(1);
+        assertThat(bottles.state(0)).isEqualTo("REPEATED");
+        assertThat(notices()).hasSize(1);
     }
 
     @Test
@@ -222,6 +223,7 @@ class AlertsIT {
 
         BRAND.admin.post("thresholds", keen).expect(200);
         check(bottles, 0, "");
+        APPLICATION.deliverEvents();
         BRAND.admin.post("thresholds", usual).expect(200);
 
         int id = only("COPY", WEST).getInt("id");
@@ -319,10 +321,10 @@ class AlertsIT {
                 .toList();
     }
 
-    private static List<JsonObject> notices(JsonObject alert) {
+    private List<JsonObject> notices() {
         return BRAND.user.list("notices").stream()
                 .filter(notice -> notice.getString("kind").equals("alert.raised"))
-                .filter(notice -> notice.getString("argument").endsWith(alert.getString("product")))
+                .filter(notice -> notice.getString("argument").endsWith(name))
                 .toList();
     }
 }

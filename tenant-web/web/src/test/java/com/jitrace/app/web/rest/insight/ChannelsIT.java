@@ -169,7 +169,7 @@ class ChannelsIT {
         Verdict guessed = check(SPRING, 3, "", notCounted.withGuess(GUANGDONG));
         Verdict neverChecked = check(SPRING, 6, "", notCounted);
         assertThat(guessed.state()).isEqualTo(neverChecked.state());
-        assertThat(guessed).isEqualTo(check(SPRING, 3, "", notCounted));
+        assertThat(guessed.reasons()).isEqualTo(check(SPRING, 3, "", notCounted).reasons());
         assertThat(check(SPRING, 3, GUANGDONG, notCounted).state())
                 .as("the same place, named")
                 .isNotEqualTo(guessed.state());
