@@ -107,7 +107,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aMissingOrCutAddressDatabaseIsNamedBeforeTheStartButDoesNotHinderAStop() throws IOException {
+    void aMissingOrCutAddressDatabaseIsNamedByTheDoctorButDoesNotHinderAStop() throws IOException {
         Path file = root.resolve("places.mmdb");
         environment.put("JITRACE_ADDRESS_DATABASE", "places.mmdb");
         assertThat(run("doctor")).isEqualTo(CommandLine.FAILED);
@@ -115,7 +115,7 @@ class CommandLineTest {
         assertThat(run("stop")).isZero();
 
         Files.write(file, new byte[1_000]);
-        assertThat(run("start")).isEqualTo(CommandLine.FAILED);
+        assertThat(run("doctor")).isEqualTo(CommandLine.FAILED);
         assertThat(said()).contains("no complete MMDB file: download and unpack it again");
 
         Files.write(file, "\u00ab\u00cd\u00efMaxMind.com".getBytes(StandardCharsets.ISO_8859_1));
