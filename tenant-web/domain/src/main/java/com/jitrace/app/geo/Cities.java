@@ -112,6 +112,11 @@ public final class Cities {
                 : Optional.of(region);
     }
 
+    /** Whether any city counts for this ISO 3166-2 region. */
+    public static boolean existIn(String region) {
+        return Loaded.ALL.stream().anyMatch(entry -> entry.city().region().equals(region));
+    }
+
     private static Stream<Entry> all(String typed) {
         return Indexed.NAMES.find(typed).stream().map(Loaded.ALL::get);
     }

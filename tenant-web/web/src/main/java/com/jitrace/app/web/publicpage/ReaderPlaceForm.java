@@ -43,9 +43,10 @@ public final class ReaderPlaceForm {
                 .map(region -> asked.forRegion(region) + "#top");
     }
 
-    /** Not where a country or another region has the name too, like Washington. */
+    /** Not where a country or another region has the name too, like Washington. A part of a region, like the département Paris, has no cities of its own. */
     private Optional<String> dominant() {
-        List<String> regions = Regions.named(typed());
+        List<String> regions =
+                Regions.named(typed()).stream().filter(Cities::existIn).toList();
         return Cities.dominantRegion(typed())
                 .filter(region -> regions.isEmpty() || regions.contains(region))
                 .filter(region ->

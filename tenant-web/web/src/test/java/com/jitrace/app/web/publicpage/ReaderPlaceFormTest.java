@@ -25,7 +25,7 @@ class ReaderPlaceFormTest {
 
     @Test
     void aCityFarLargerThanItsNamesakesIsTheAnswer() {
-        Map.of("Hamburg", "DE-HH", "Berlin", "DE-BE", "Paris", "FR-IDF", "广州", "CN-GD")
+        Map.of("Hamburg", "DE-HH", "Berlin", "DE-BE", "Paris", "FR-IDF", "London", "GB-ENG", "广州", "CN-GD")
                 .forEach((city, region) -> assertThat(
                                 form(Language.ENGLISH, Map.of("city", city)).onlyOne())
                         .as(city)
