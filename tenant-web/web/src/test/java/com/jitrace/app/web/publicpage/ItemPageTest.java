@@ -44,7 +44,7 @@ class ItemPageTest {
                 State.REPEATED,
                 "Many people have checked this code: 7 times in 3 regions since October 2026. That is unusual for one item. "
                         + "The code may have been copied: compare the item with the photo and the signs below.",
-                "此码已被多人查验：自2026年10月起在3个地区共7次。一件商品很少被查验这么多次，此码可能已被复制。请对照下方照片和特征查看实物。");
+                "此码已被多人核验：自2026年10月起在3个地区共7次。一件商品很少被核验这么多次，此码可能已被复制。请对照下方照片和特征查看实物。");
         assertSays(
                 State.RETIRED,
                 "Helan Estate no longer uses this service. The code’s batch is on record; we can no longer check this"
