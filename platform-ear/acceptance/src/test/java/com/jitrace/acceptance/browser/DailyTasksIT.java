@@ -182,9 +182,9 @@ class DailyTasksIT {
         try (Desk brand = Desk.signIn(site, "brand-user")) {
             assertThat(Integer.parseInt(brand.page().getByTestId("total-checks").innerText()))
                     .as("the checks of the sample items")
-                    .isGreaterThanOrEqualTo(6);
+                    .isGreaterThanOrEqualTo(12);
             assertThat(brand.open("numbers").click("often-checked").page().getByTestId("item-checks"))
-                    .containsText("6 times, from 3 regions");
+                    .containsText("12 times, from 3 regions");
         }
     }
 
