@@ -189,6 +189,7 @@ class SweepIT {
                 + answer.text()
                         .replace(id, "ID")
                         .replaceAll("(ViewState\"[^>]*value=\")[^\"]*", "$1")
+                        .replaceAll("(name=\"until\" value=\")[0-9]*", "$1")
                         .replaceAll("nonce(\" value=\"|=\")[^\"]*", "nonce$1")
                         .replaceAll("csp.init\\('[^']*", "csp.init('")
                         .replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UUID");
