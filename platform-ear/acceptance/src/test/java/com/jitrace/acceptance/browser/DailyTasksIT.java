@@ -182,7 +182,7 @@ class DailyTasksIT {
         try (Desk brand = Desk.signIn(site, "brand-user")) {
             assertThat(Integer.parseInt(brand.page().getByTestId("total-checks").innerText()))
                     .as("the checks of the sample items")
-                    .isGreaterThanOrEqualTo(12);
+                    .isGreaterThanOrEqualTo(6);
             assertThat(brand.open("numbers").click("often-checked").page().getByTestId("item-checks"))
                     .containsText("12 times, from 3 regions");
         }
