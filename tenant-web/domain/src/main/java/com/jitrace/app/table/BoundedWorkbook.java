@@ -9,21 +9,24 @@ import java.io.BufferedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import javax.xml.stream.XMLStreamWriter;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
@@ -43,7 +46,7 @@ public final class BoundedWorkbook {
     private static final int PARTS_MAX = 2_000;
     private static final int DEPTH_MAX = 100;
 
-    /** Most sheets, formats and relationships together. */
+    /** Most sheets, formats, merged cells and relationships together. */
     private static final int DECLARATIONS_MAX = 100_000;
 
     /** Most rows times the columns of the widest one, empty cells included: the library makes room for each. */
@@ -56,7 +59,7 @@ public final class BoundedWorkbook {
     private static final Map<String, Set<String>> KEPT = Map.ofEntries(
             Map.entry("Types", Set.of("Override")),
             Map.entry("Relationships", Set.of("Relationship")),
-            Map.entry("workbook", Set.of("workbookPr", "sheets")),
+            Map.entry("workbook", Set.of("workbookPr", "sheets", "calcPr")),
             Map.entry("sheets", Set.of("sheet")),
             Map.entry("styleSheet", Set.of("numFmts", "cellXfs")),
             Map.entry("numFmts", Set.of("numFmt")),
@@ -64,13 +67,15 @@ public final class BoundedWorkbook {
             Map.entry("sst", Set.of("si")),
             Map.entry("si", Set.of("t", "r")),
             Map.entry("r", Set.of("t")),
-            Map.entry("worksheet", Set.of("sheetData")),
+            Map.entry("worksheet", Set.of("sheetData", "mergeCells")),
+            Map.entry("mergeCells", Set.of("mergeCell")),
             Map.entry("sheetData", Set.of("row")),
             Map.entry("row", Set.of("c")),
             Map.entry("c", Set.of("v", "is")),
             Map.entry("is", Set.of("t", "r")));
 
-    private final UnpackedBytes unpacked;
+    private final UnpackedBytes unpacked = new UnpackedBytes(UNPACKED_BYTES_MAX);
+    private final SheetLayouts layouts;
     private final int sharedMax;
     private int parts;
     private int declarations;
@@ -81,31 +86,37 @@ public final class BoundedWorkbook {
     private boolean hasStyles;
 
     // of the part, the row and the cell that are being copied
+    private String partName = "";
     private int partCharacters;
     private int widest;
     private int column;
     private int cellCharacters;
     private String cellType = "";
+    private boolean cellHasFormula;
 
-    private BoundedWorkbook(UnpackedBytes unpacked, int sharedMax) {
-        this.unpacked = unpacked;
+    private BoundedWorkbook(int sharedMax, SheetLayouts layouts) {
         this.sharedMax = sharedMax;
+        this.layouts = layouts;
     }
 
-    /** @param sharedMax most texts that cells share */
-    static ReadableWorkbook open(byte[] file, int sharedMax) throws IOException, XMLStreamException, UnreadableTable {
+    /**
+     * The ZIP file is read by its directory, because streaming writers like that of Apache POI leave wrong sizes before the entries.
+     *
+     * @param sharedMax most texts that cells share
+     * @param layouts takes what the copy leaves out
+     */
+    static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts)
+            throws IOException, XMLStreamException, UnreadableTable {
         ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        BoundedWorkbook found;
-        try (ZipInputStream from = new ZipInputStream(new ByteArrayInputStream(file));
+        BoundedWorkbook found = new BoundedWorkbook(sharedMax, layouts);
+        try (ZipFile from = ZipFile.builder().setByteArray(file).get();
                 ZipOutputStream to = new ZipOutputStream(copy)) {
             to.setLevel(Deflater.BEST_SPEED);
-            found = new BoundedWorkbook(new UnpackedBytes(from, UNPACKED_BYTES_MAX), sharedMax);
-            for (ZipEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
+            for (ZipArchiveEntry entry : Collections.list(from.getEntries())) {
                 if (entry.getName().matches("(?i).*\\.(xml|rels)")) {
                     to.putNextEntry(new ZipEntry(entry.getName()));
-                    found.part(new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
+                    found.part(from, entry, new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
                 }
-                found.unpacked.skipEntry();
             }
         }
         if (!found.hasSheet) {
@@ -116,8 +127,21 @@ public final class BoundedWorkbook {
                 new ByteArrayInputStream(copy.toByteArray()), new ReadingOptions(found.hasStyles, true));
     }
 
-    private void part(Writer to) throws IOException, XMLStreamException {
+    private void part(ZipFile from, ZipArchiveEntry entry, Writer to) throws IOException, XMLStreamException {
         within(++parts, PARTS_MAX, "parts");
+        // other methods of compression take as much memory as the entry asks for
+        if (entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED) {
+            throw new IOException("an entry is compressed by the method " + entry.getMethod());
+        }
+        partName = entry.getName();
+        try (InputStream bytes = from.getInputStream(entry)) {
+            unpacked.beginEntry(bytes);
+            copyPart(to);
+            unpacked.endEntry(entry.getCrc());
+        }
+    }
+
+    private void copyPart(Writer to) throws IOException, XMLStreamException {
         partCharacters = 0;
         widest = 0;
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
@@ -149,6 +173,7 @@ public final class BoundedWorkbook {
             if (event == START_ELEMENT && KEPT.getOrDefault(name, Set.of()).contains(in.getLocalName())) {
                 element(in, out);
             } else if (event == START_ELEMENT) {
+                cellHasFormula |= in.getLocalName().equals("f");
                 skip(in);
             } else if (event == CHARACTERS && (name.equals("t") || name.equals("v"))) {
                 cellCharacters += in.getTextLength();
@@ -156,7 +181,11 @@ public final class BoundedWorkbook {
                 text.append(in.getText());
             }
         }
-        if (name.equals("v") && cellType.equals("n")) {
+        if (name.equals("c") && cellHasFormula) {
+            markFormula(out);
+        } else if (name.equals("v") && cellType.equals("str")) {
+            cellHasFormula = false; // the library would take an empty text for no result
+        } else if (name.equals("v") && cellType.equals("n")) {
             within(text.length(), NUMBER_CHARACTERS_MAX, "characters of a number");
         } else if (name.equals("v") && cellType.equals("s") && !text.isEmpty()) {
             highestShared = Math.max(highestShared, Integer.parseInt(text.toString()));
@@ -165,10 +194,25 @@ public final class BoundedWorkbook {
         out.writeEndElement();
     }
 
+    /** The formula itself is left out, because the library would work on shared ones. */
+    private static void markFormula(XMLStreamWriter out) throws XMLStreamException {
+        out.writeStartElement("f");
+        out.writeCharacters("0");
+        out.writeEndElement();
+    }
+
     private void count(String name, XMLStreamReader in) throws XMLStreamException {
         switch (name) {
             case "worksheet" -> hasSheet = true;
             case "Override" -> hasStyles |= attribute(in, "ContentType", "").endsWith(".styles+xml");
+            case "Relationship" ->
+                layouts.noteRelationship(partName, attribute(in, "Id", ""), attribute(in, "Target", ""));
+            case "mergeCell" -> layouts.noteMerged(partName, attribute(in, "ref", ""));
+            case "calcPr" -> {
+                if (Set.of("1", "true").contains(attribute(in, "fullCalcOnLoad", ""))) {
+                    layouts.noteComputedOnOpening();
+                }
+            }
             case "si" -> {
                 within(++shared, sharedMax, "shared texts");
                 cellCharacters = 0;
@@ -187,6 +231,7 @@ public final class BoundedWorkbook {
                 widest = Math.max(widest, column + 1);
                 cellCharacters = 0;
                 cellType = attribute(in, "t", "n");
+                cellHasFormula = false;
             }
             default -> {}
         }

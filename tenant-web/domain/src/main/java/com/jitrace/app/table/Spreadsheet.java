@@ -24,7 +24,8 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 
 /**
  * Takes the visible sheets of a workbook (XLSX, ISO/IEC 29500-1) from fastexcel as texts, and stops when the cells have more text than the limit.
- * Formulas count by their stored results. Numbers are rounded to 15 significant digits, as spreadsheet programs show them.
+ * Formulas count by their stored results, hidden rows are left out, and merged cells count for each of their rows.
+ * Numbers are rounded to 15 significant digits, as spreadsheet programs show them.
  */
 public final class Spreadsheet {
     /** Most bytes of all cells as UTF-8. Cells can share a text, so a table can be much larger than its file. */
@@ -44,11 +45,13 @@ public final class Spreadsheet {
     private static final MathContext SHOWN = new MathContext(15);
 
     private final ReadableWorkbook workbook;
+    private final SheetLayouts layouts;
     private final TableKind kind;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
     private int bytesLeft = TABLE_BYTES_MAX;
 
-    private Spreadsheet(ReadableWorkbook workbook, TableKind kind) {
+    private Spreadsheet(ReadableWorkbook workbook, SheetLayouts layouts, TableKind kind) {
+        this.layouts = layouts;
         this.workbook = workbook;
         this.kind = kind;
     }
@@ -60,8 +63,10 @@ public final class Spreadsheet {
 
     /** The first of the sheets that look most like a table of this kind. */
     static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
-        try (ReadableWorkbook workbook = BoundedWorkbook.open(bytes, (kind.rowsMax() + 1) * kind.columnsMax())) {
-            return new Spreadsheet(workbook, kind).best();
+        SheetLayouts layouts = new SheetLayouts();
+        try (ReadableWorkbook workbook =
+                BoundedWorkbook.open(bytes, (kind.rowsMax() + 1) * kind.columnsMax(), layouts)) {
+            return new Spreadsheet(workbook, layouts, kind).best();
         } catch (IOException | XMLStreamException | RuntimeException e) {
             // the library reports a damaged file by unchecked exceptions of many kinds
             throw new UnreadableTable("table.workbook", TABLE_BYTES_MAX >> 20);
@@ -79,7 +84,7 @@ public final class Spreadsheet {
             Grid grid = new Grid(kind, true);
             Optional<UnreadableTable> fault = Optional.empty();
             try (Stream<Row> rows = sheet.openStream()) {
-                fill(grid, rows.iterator());
+                fill(grid, rows.iterator(), layouts.merged(sheet));
             } catch (UnreadableTable e) {
                 fault = Optional.of(e); // counts only if this sheet is the table
             }
@@ -97,37 +102,58 @@ public final class Spreadsheet {
         return best;
     }
 
-    private void fill(Grid grid, Iterator<Row> rows) throws IOException, UnreadableTable {
+    private void fill(Grid grid, Iterator<Row> rows, MergedCells merged) throws IOException, UnreadableTable {
         int line = 0;
+        int hidden = 0;
         while (rows.hasNext()) {
             Row row = rows.next();
             line = Math.max(line + 1, row.getRowNum());
             List<String> texts = new ArrayList<>();
             for (Cell cell : row) {
                 if (cell != null) {
-                    add(texts, cell, line);
+                    put(texts, cell.getColumnIndex(), text(cell), line);
                 }
             }
-            grid.add(line, texts);
+            for (Map.Entry<Integer, String> cell : merged.fromAbove(line, texts).entrySet()) {
+                put(texts, cell.getKey(), cell.getValue(), line);
+            }
+            if (!row.isHidden()) {
+                grid.add(line, texts);
+            } else if (!texts.stream().allMatch(String::isBlank)) {
+                hidden++;
+            }
+        }
+        if (hidden > 0) {
+            grid.note(Sentence.of("table.hidden", hidden));
         }
     }
 
-    private void add(List<String> row, Cell cell, int line) throws IOException, UnreadableTable {
-        String text = text(cell);
+    private void put(List<String> row, int column, String text, int line) throws IOException, UnreadableTable {
         bytesLeft -= utf8Bytes(text);
         if (bytesLeft < 0) {
             throw new IOException("the cells have more than " + TABLE_BYTES_MAX + " bytes of text");
         }
-        if (cell.getColumnIndex() < kind.columnsMax()) {
-            row.addAll(Collections.nCopies(cell.getColumnIndex() - row.size(), ""));
-            row.add(text);
+        if (column < kind.columnsMax()) {
+            row.addAll(Collections.nCopies(Math.max(0, column + 1 - row.size()), ""));
+            row.set(column, text);
         } else if (!text.isBlank()) {
             throw new UnreadableTable("table.too-many-columns", line, kind.columnsMax());
         }
     }
 
+    private boolean lacksResult(Cell cell) {
+        if (cell.getFormula() == null) {
+            return false;
+        }
+        return cell.getValue() instanceof BigDecimal number
+                ? number.signum() == 0 && layouts.isComputedOnOpening()
+                : cell.getValue() == null;
+    }
+
     private String text(Cell cell) {
-        if (cell.getValue() instanceof BigDecimal number) {
+        if (lacksResult(cell)) {
+            return Table.NOT_COMPUTED;
+        } else if (cell.getValue() instanceof BigDecimal number) {
             return format(cell).show(rounded(number), workbook.isDate1904() ? DAYS_FROM_1900_TO_1904 : 0);
         } else if (cell.getValue() instanceof Boolean yes) {
             return yes ? "TRUE" : "FALSE";

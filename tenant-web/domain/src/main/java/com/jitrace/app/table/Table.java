@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +23,9 @@ import org.apache.commons.csv.CSVRecord;
  * @param notes what the reader decided or left out, for the person who brought the file
  */
 public record Table(List<String> header, List<List<String>> rows, List<Integer> lines, List<Sentence> notes) {
+    /** Stands for a formula that no program has computed. */
+    static final String NOT_COMPUTED = "#FORMULA?";
+
     /** Marks a note in the stored text; no cell has this character. */
     private static final String NOTE = "\u0001";
 
@@ -66,18 +70,41 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                         .toList();
     }
 
+    /** Whether a cell has the error of a formula, or a formula without a result. */
+    public static boolean isError(String cell) {
+        return cell.startsWith("#")
+                && (cell.equals(NOT_COMPUTED) || ERROR.matcher(cell).matches());
+    }
+
     /** Refuses the errors of formulas in the used columns, which would else pass as texts. */
     public void refuseErrors(IntPredicate used) throws UnreadableTable {
+        refuse(used, Table::isError);
+    }
+
+    /** Refuses formulas without a result in the used columns. */
+    public void refuseNotComputed(IntPredicate used) throws UnreadableTable {
+        refuse(used, NOT_COMPUTED::equals);
+    }
+
+    private void refuse(IntPredicate used, Predicate<String> wrong) throws UnreadableTable {
         for (int row = 1; row <= rows.size(); row++) {
             for (int column = 0; column < header.size(); column++) {
                 String cell = cell(rows.get(row - 1), column);
-                if (cell.startsWith("#")
-                        && used.test(column)
-                        && ERROR.matcher(cell).matches()) {
-                    throw new UnreadableTable("table.error-cell", line(row), name(column), cell);
+                if (wrong.test(cell) && used.test(column)) {
+                    String key = cell.equals(NOT_COMPUTED) ? "table.not-computed" : "table.error-cell";
+                    throw new UnreadableTable(key, line(row), name(column), cell);
                 }
             }
         }
+    }
+
+    /** The same table with one more note. */
+    public Table with(Sentence note) {
+        return new Table(
+                header,
+                rows,
+                lines,
+                Stream.concat(notes.stream(), Stream.of(note)).toList());
     }
 
     public Table withRows(List<List<String>> changed) {

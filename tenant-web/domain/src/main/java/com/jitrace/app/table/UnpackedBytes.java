@@ -3,18 +3,27 @@ package com.jitrace.app.table;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 
 /** The entries of a ZIP file, counted while they are unpacked, because a file of some kilobytes can unpack to gigabytes. */
 final class UnpackedBytes extends FilterInputStream {
     /** Most bytes of one tag or comment, which a parser holds in memory as a whole. */
     private static final int PIECE_BYTES_MAX = 1 << 20;
 
+    private final CRC32 checksum = new CRC32();
     private int left;
     private int pieceLeft = PIECE_BYTES_MAX;
 
-    UnpackedBytes(InputStream zip, int bytesMax) {
-        super(zip);
+    UnpackedBytes(int bytesMax) {
+        super(InputStream.nullInputStream());
         left = bytesMax;
+    }
+
+    void beginEntry(InputStream entry) {
+        checksum.reset();
+        in = new CheckedInputStream(entry, checksum);
+        nextPiece();
     }
 
     /** Says that the reader has let go of what it read so far. */
@@ -22,11 +31,15 @@ final class UnpackedBytes extends FilterInputStream {
         pieceLeft = PIECE_BYTES_MAX;
     }
 
-    void skipEntry() throws IOException {
+    /** Reads the rest of the entry, and refuses it if it does not have this checksum. */
+    void endEntry(long crc) throws IOException {
         byte[] passed = new byte[8192];
         do {
             nextPiece();
         } while (read(passed, 0, passed.length) >= 0);
+        if (checksum.getValue() != crc) {
+            throw new IOException("an entry does not fit its checksum");
+        }
     }
 
     @Override
@@ -53,6 +66,6 @@ final class UnpackedBytes extends FilterInputStream {
 
     @Override
     public void close() {
-        // the parser closes its input at the end of each entry; the ZIP file goes on
+        // the parser closes its input before the rest of the entry is read
     }
 }

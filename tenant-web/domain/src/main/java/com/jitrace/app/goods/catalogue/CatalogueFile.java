@@ -34,11 +34,11 @@ final class CatalogueFile {
                     Pattern.compile("(product)?description|beschreibung|descripcion|descrizione|(产品|商品)?(描述|说明)"));
 
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
-    static final TableKind KIND = new TableKind(
+    private static final TableKind KIND = new TableKind(
             BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
-            header -> meaning(header).isPresent(),
+            header -> meaning(header).isPresent() || ShopExport.isHeader(header),
             cell -> cell.length() > 11 && Gtin.read(cell).isPresent());
 
     /**
@@ -61,11 +61,15 @@ final class CatalogueFile {
         this.canonical = canonical;
     }
 
+    static Table table(byte[] bytes) throws UnreadableTable {
+        return ShopExport.asCatalogue(KIND.read(bytes));
+    }
+
     /** @param canonical gives the canonical text for an attribute and its cell */
     static Content read(
             byte[] bytes, Function<Map<String, String>, List<Problem>> packs, BinaryOperator<String> canonical) {
         try {
-            return read(KIND.read(bytes), packs, canonical);
+            return read(table(bytes), packs, canonical);
         } catch (UnreadableTable e) {
             return unreadable(e);
         }
@@ -126,7 +130,12 @@ final class CatalogueFile {
                 }
             }
         }
-        return new Content(List.copyOf(rows), List.copyOf(problems), table.notes(columns::containsValue));
+        Table noted = rows.stream()
+                .filter(row -> ShopExport.hasTags(row.sheet().description()))
+                .findFirst()
+                .map(row -> table.with(Sentence.of("table.tags", row.number())))
+                .orElse(table);
+        return new Content(List.copyOf(rows), List.copyOf(problems), noted.notes(columns::containsValue));
     }
 
     private String cell(List<String> cells, String field) {

@@ -48,7 +48,7 @@ public class CorrectingCatalogue {
     public Keeping keep(byte[] file) {
         return TableSlots.SLOTS.work(() -> {
             try {
-                return store(ids.next(), CatalogueFile.KIND.read(file));
+                return store(ids.next(), CatalogueFile.table(file));
             } catch (UnreadableTable e) {
                 return new NotKept(e.why());
             }

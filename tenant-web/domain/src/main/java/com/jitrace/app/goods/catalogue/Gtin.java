@@ -3,6 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.text.Spelling;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A GS1 Global Trade Item Number with its check digit right, kept as 14 digits (GS1 General Specifications, section 7.9). */
 public record Gtin(String value) {
@@ -15,15 +16,31 @@ public record Gtin(String value) {
         }
     }
 
-    /** Reads a GTIN of 8, 12, 13 or 14 digits, also grouped or as spreadsheets write numbers; empty when the text is none. */
+    /** Reads a GTIN of 8, 12, 13 or 14 digits or a UPC-E, also grouped or as spreadsheets write numbers; empty when the text is none. */
     public static Optional<Gtin> read(String typed) {
         String bare = Spelling.plain(typed).replaceAll("^'|^\\(01\\)|[.,]0{1,2}$|[\\s-]", "");
         String digits = THOUSANDS.matcher(bare).matches() ? bare.replaceAll("[^0-9]", "") : bare;
         if (!DIGITS.matcher(digits).matches()) {
             return Optional.empty();
         }
-        String padded = "0".repeat(14 - digits.length()) + digits;
-        return checkDigitFits(padded) ? Optional.of(new Gtin(padded)) : Optional.empty();
+        // a GTIN-8 that begins with 0 is only for use within one company, so such digits are a UPC-E if they can be
+        return Stream.of(digits.length() == 8 && digits.startsWith("0") ? expanded(digits) : digits, digits)
+                .map(meant -> "0".repeat(14 - meant.length()) + meant)
+                .filter(Gtin::checkDigitFits)
+                .findFirst()
+                .map(Gtin::new);
+    }
+
+    /** The GTIN-12 of a UPC-E, whose seventh digit says where zeros were left out (section 5.2.2.4). */
+    private static String expanded(String upcE) {
+        char way = upcE.charAt(6);
+        String body = switch (way) {
+            case '0', '1', '2' -> upcE.substring(0, 3) + way + "0000" + upcE.substring(3, 6);
+            case '3' -> upcE.substring(0, 4) + "00000" + upcE.substring(4, 6);
+            case '4' -> upcE.substring(0, 5) + "00000" + upcE.charAt(5);
+            default -> upcE.substring(0, 6) + "0000" + way;
+        };
+        return body + upcE.charAt(7);
     }
 
     /** Whether one of these GS1 company prefixes (separated by blanks) follows its leading indicator or fill digit. */

@@ -97,8 +97,7 @@ public class RecalledGoods {
         OrganisationId self = unitOfWork.user().organisation();
         List<Recalled> all = new ArrayList<>();
         for (Party party : parties) {
-            if (unitOfWork.inDatabaseOf(
-                    party.tenant(), session -> model.recallsInForce(session).isEmpty())) {
+            if (!hasRecalls(party.tenant())) {
                 continue;
             }
             List<Hull> hulls = unitOfWork.inDatabaseOf(self, session -> hulls(session, party.id())).stream()
@@ -108,6 +107,11 @@ public class RecalledGoods {
             all.addAll(unitOfWork.inDatabaseOf(self, session -> held(session, party.id(), flagged)));
         }
         return all;
+    }
+
+    public boolean hasRecalls(OrganisationId brand) {
+        return unitOfWork.inDatabaseOf(
+                brand, session -> !model.recallsInForce(session).isEmpty());
     }
 
     /** The recalled items of a share; the caller has checked that the organisation holds them. */

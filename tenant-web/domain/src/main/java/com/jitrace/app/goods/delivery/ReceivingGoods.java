@@ -131,7 +131,9 @@ public class ReceivingGoods {
         incoming.noteUnexpected(self, comparison, where);
         Pieces came = comparison.there().or(comparison.damaged());
         Arrival arrival = Arrival.of(coming, came);
-        ReportingDeliveries.Said said = new ReportingDeliveries.Said(comparison.damaged(), missing, arrival.inUnits());
+        // a unit is received as a whole, so what did not come in it cannot stay on its way
+        Pieces lacking = missing.or(arrival.inUnits().without(came));
+        ReportingDeliveries.Said said = new ReportingDeliveries.Said(comparison.damaged(), lacking, arrival.inUnits());
         Pieces surplus = count.observe() ? comparison.surplus() : Pieces.NONE;
         if (came.or(said.missing()).or(surplus).isEmpty()) {
             return new NotReceived(List.of(new Refusal("", "capture.nothing-expected")));

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -38,16 +39,34 @@ class CheckingImport {
 
     ImportingMovements.DryRun dryRun(MovementImport row) {
         Result result = check(row);
-        List<MovementList.Row> good = result.rows().accepted();
         ImportFile file = row.file();
+        List<MovementList.Row> good = result.rows().accepted();
+        List<RowFault> faults = new ArrayList<>(result.faults());
+        // a commit would only repeat the earlier answer, also for goods that have come back since
+        if (wasRecorded(row)) {
+            good.forEach(one -> faults.add(new RowFault(
+                    one.row(),
+                    "",
+                    file.value(file.rows().get(one.row() - 1), ImportFile.Field.CODE),
+                    RowFault.Kind.SENT_BEFORE,
+                    "")));
+            faults.sort(Comparator.comparingInt(RowFault::row));
+            good = List.of();
+        }
         return new ImportingMovements.DryRun(
                 row.id(),
                 row.act(),
                 row.fileHash(),
                 file,
                 good.size(),
-                result.faults(),
+                faults,
                 ImportPreview.of(row.act(), file, good, movements.openedUnits(result.rows())));
+    }
+
+    private boolean wasRecorded(MovementImport row) {
+        return unitOfWork.inOwnDatabase(Sql.of(
+                        "SELECT COUNT(*) FROM movement_import WHERE commit_key = ?", row.commitKeyToBe())::number)
+                > 0;
     }
 
     Result check(MovementImport row) {

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ImportFile.Field;
+import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.EventTime;
 import com.jitrace.app.goods.movement.MovementList.Named;
 import com.jitrace.app.goods.movement.MovementList.Row;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Checks every row of a file and names each faulty cell; writes nothing. */
 final class ImportCheck {
@@ -73,13 +75,24 @@ final class ImportCheck {
         Map<Code, IssuedItem> located =
                 codes.locate(typed.stream().flatMap(Optional::stream).toList());
         List<Row> good = new ArrayList<>();
+        BiFunction<Integer, List<String>, Optional<RowFault>> otherAct =
+                TillColumns.of(file, act).check();
         for (int i = 0; i < file.rows().size(); i++) {
             int before = faults.size();
             List<String> row = file.rows().get(i);
+            Optional<RowFault> misplaced = otherAct.apply(i + 1, row);
+            if (misplaced.isPresent()) {
+                faults.add(misplaced.get());
+                continue;
+            }
             Optional<Named> named = cells(i + 1, row) ? named(i + 1, row, typed.get(i), located) : Optional.empty();
             Optional<PlaceInput> where = where(i + 1, row);
             Optional<Long> at = at(i + 1, row);
-            String other = act.equals("pack") ? into(i + 1, row) : to(i + 1, row, named);
+            String other = switch (act) {
+                case "pack" -> into(i + 1, row);
+                case "release" -> lot(i + 1, row);
+                default -> to(i + 1, row, named);
+            };
             if (faults.size() == before && named.isPresent() && at.isPresent()) {
                 good.add(new Row(i + 1, named.get(), where, at.get(), other));
             }
@@ -201,6 +214,14 @@ final class ImportCheck {
                 : partners.party(named.get(), to)
                         .or(() -> no(number, file.column(Field.TO), to, RowFault.Kind.ADDRESSEE, ""))
                         .orElse("");
+    }
+
+    private String lot(int number, List<String> row) {
+        String lot = file.value(row, Field.LOT);
+        if (!lot.isEmpty() && (!Lots.isLabel(lot) || Table.isError(lot))) {
+            fault(number, file.column(Field.LOT), lot, RowFault.Kind.LOT, "");
+        }
+        return lot;
     }
 
     private String into(int number, List<String> row) {

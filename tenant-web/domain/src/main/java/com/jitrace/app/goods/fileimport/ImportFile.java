@@ -46,7 +46,10 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
                 "at time date datetime timestamp when 时间 日期",
                 "datesold soldon soldat saledate datum verkaufsdatum zeit uhrzeit zeitpunkt heure fecha hora 销售日期 销售时间"),
         TO("to addressee party receiver 收货方", "partner recipient shipto empfanger destinataire destinatario"),
-        INTO("into pallet case 装入 箱 托盘", "packinto palette karton");
+        INTO("into pallet case 装入 箱 托盘", "packinto palette karton"),
+        LOT(
+                "lot 批号",
+                "lotno lotnumber charge chargennummer los losnummer lote lotto 生产批号 批次 批次号 batchno batchnumber batch");
 
         private final List<String> names;
         private final List<String> synonyms;
@@ -59,6 +62,16 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
         private boolean isCalled(String header) {
             String name = Spelling.fold(header);
             return names.contains(name) || synonyms.contains(name);
+        }
+
+        /** Whether files of this act have the field. */
+        public boolean isOf(String act) {
+            return switch (this) {
+                case TO -> act.equals("ship");
+                case INTO -> act.equals("pack");
+                case LOT -> act.equals("release");
+                default -> true;
+            };
         }
 
         public String written() {
@@ -102,6 +115,7 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
                     .or(() -> called(table, field).findFirst())
                     .ifPresent(column -> columns.put(field, column));
         }
+        table.refuseNotComputed(columns::containsValue);
         table.refuseErrors(column -> column == columns.getOrDefault(Field.CITY, -1));
         return new ImportFile(table, columns, zone);
     }

@@ -28,9 +28,9 @@ public record ImportPreview(List<Sentence> notes, List<ReadRow> rows) {
     /** @param opened the units out of which the rows take some items */
     static ImportPreview of(String act, ImportFile file, List<MovementList.Row> good, List<String> opened) {
         Set<Integer> used = new HashSet<>(Set.of(file.timeOfDayColumn()));
+        used.addAll(TillColumns.of(file, act).columns());
         file.columns().forEach((field, column) -> {
-            if ((field != ImportFile.Field.TO || act.equals("ship"))
-                    && (field != ImportFile.Field.INTO || act.equals("pack"))) {
+            if (field.isOf(act)) {
                 used.add(column);
             }
         });

@@ -8,6 +8,7 @@ import com.jitrace.app.text.Texts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * A fault in one cell of an imported file.
@@ -22,6 +23,9 @@ import java.util.function.UnaryOperator;
 public record RowFault(
         int row, String column, String value, Kind problem, String suggestion, Optional<Refusal> refusal) {
     private static final int VALUE_CHARACTERS_MAX = 100;
+
+    /** Spreadsheets keep 15 of the 18 digits of an SSCC. */
+    private static final Pattern CUT_SSCC = Pattern.compile("[0-9]{15}000|[0-9][.,][0-9]+[eE]\\+?1[67]");
 
     /** The kinds of fault; the REST API uses the names. */
     public enum Kind {
@@ -38,6 +42,13 @@ public record RowFault(
         ADDRESSEE,
         /** The case or pallet to pack into is missing. */
         INTO,
+        LOT,
+        /** In a file of sales, the row is a refund or has sold nothing. */
+        NO_SALE,
+        /** In a file of returns, the row is a sale. */
+        NO_RETURN,
+        /** The same file was committed before. */
+        SENT_BEFORE,
         /** The named goods cannot be moved like this now; {@link #refusal} says why. */
         REFUSED
     }
@@ -52,6 +63,10 @@ public record RowFault(
 
     /** Key of its text. */
     public String textKey() {
+        if ((problem == Kind.CODE_MISTYPED || problem == Kind.INTO)
+                && CUT_SSCC.matcher(value).matches()) {
+            return "movements.sscc-cut";
+        }
         if (problem == Kind.CODE_MISTYPED
                 && LabelText.onOtherKeyboards(value).stream()
                         .anyMatch(code -> code.value().equals(suggestion))) {

@@ -1,14 +1,22 @@
 package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.text.Spelling;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** A brand's production lots. The chain has a random id and a commitment; the label stays in the brand's database. */
@@ -21,7 +29,13 @@ public class Lots {
      *
      * @param opening the statement that creates it on the chain, if it is new
      */
-    public record Named(String id, Optional<Lot> opening) {}
+    public record Named(String id, Optional<Lot> opening) {
+        /** The statements that release these goods with the lot. */
+        public List<Statement> releasing(Goods goods, Details details) {
+            Release release = new Release(goods, Optional.of(id), details);
+            return opening.isPresent() ? List.of(opening.get(), release) : List.of(release);
+        }
+    }
 
     private final Clock clock;
     private final Commitments commitments;
@@ -34,12 +48,21 @@ public class Lots {
         this.ids = ids;
     }
 
-    public Named named(Session session, String product, String label) {
+    public static boolean isLabel(String typed) {
+        return !tidy(typed).isEmpty() && tidy(typed).length() <= LABEL_CHARACTERS_MAX;
+    }
+
+    /** The product's lot with this label in any spelling, or a new one. */
+    public Named named(Session session, String product, String typed) {
+        String label = tidy(typed);
         Optional<ProductionLot> known = session.createQuery(
                         "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
                 .setParameter("product", product)
                 .setParameter("label", label)
-                .uniqueResultOptional();
+                .uniqueResultOptional()
+                .or(() -> labelled(session, label).stream()
+                        .filter(lot -> lot.productId().equals(product))
+                        .findFirst());
         if (known.isPresent()) {
             return new Named(known.get().id(), Optional.empty());
         }
@@ -54,12 +77,27 @@ public class Lots {
         return Optional.ofNullable(session.find(ProductionLot.class, id)).map(ProductionLot::label);
     }
 
-    /** The lots with this label, of any product. */
+    /** The lots with this label, of any product, oldest first. Capitals, widths and the kinds of blanks and dashes do not matter. */
     public List<ProductionLot> labelled(Session session, String label) {
-        return session.createQuery(
-                        "from ProductionLot l where l.label = :label order by l.createdAt, l.id", ProductionLot.class)
-                .setParameter("label", label)
-                .list();
+        // stored labels may have any spelling, so the database only narrows them down to those with these letters and
+        // digits
+        String alike = tidy(label)
+                .chars()
+                .filter(c -> c < 0x80 && Character.isLetterOrDigit(c))
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining("%", "%", "%"));
+        return Sql.of(
+                        "SELECT id, label FROM production_lot WHERE label COLLATE utf8mb4_unicode_ci LIKE ? ORDER BY created_at, id",
+                        alike)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .filter(lot -> tidy(lot.getValue()).equalsIgnoreCase(tidy(label)))
+                .map(lot -> session.find(ProductionLot.class, lot.getKey()))
+                .toList();
+    }
+
+    private static String tidy(String label) {
+        return Spelling.plain(label).replaceAll("[\\p{Cc}\\s]+", " ").strip();
     }
 
     /** The lots of a product, newest first. */

@@ -3,16 +3,21 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Units;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,9 +30,12 @@ class CertifiedRecords {
     private final Organisations organisations;
     private final Outbox outbox;
     private final CodeLookup codeLookup;
+    private final ReadModel model;
 
     @Inject
-    CertifiedRecords(Databases databases, Organisations organisations, Outbox outbox, CodeLookup codeLookup) {
+    CertifiedRecords(
+            Databases databases, Organisations organisations, Outbox outbox, CodeLookup codeLookup, ReadModel model) {
+        this.model = model;
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
@@ -36,6 +44,22 @@ class CertifiedRecords {
 
     Optional<Outbox.Certified> find(OrganisationId self, long submission) {
         return databases.of(self, session -> outbox.certified(session, submission));
+    }
+
+    /** One for each movement of the record that can be corrected. */
+    List<Reversal> reversals(OrganisationId self, Outbox.Certified certified) {
+        return databases.of(self, session -> {
+            List<Reversal> all = new ArrayList<>();
+            for (int index = 0; index < certified.statements().size(); index++) {
+                if (certified.statements().get(index) instanceof com.jitrace.chain.entry.Movement step
+                        && !(step instanceof Correct)) {
+                    all.add(Reversal.of(session, model, new EntryName(certified.batchId(), index), step.goods()));
+                }
+            }
+            // a gate receives and sends back in one record, and half of that must not be taken back
+            Pieces movedOn = all.stream().map(Reversal::movedOn).reduce(Pieces.NONE, Pieces::or);
+            return all.stream().map(one -> one.without(movedOn)).toList();
+        });
     }
 
     /** One share for each of these goods of the record; none when its party is not known. */

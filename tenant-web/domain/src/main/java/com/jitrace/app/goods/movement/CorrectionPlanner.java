@@ -1,22 +1,23 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Plans corrections of own records. The first record stays on the chain; a further entry restores the state before it, for the goods that no
@@ -42,49 +43,41 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
-        List<Statement> movements = certified.statements().stream()
-                .filter(s -> s instanceof com.jitrace.chain.entry.Movement && !(s instanceof Correct))
-                .toList();
-        List<BrandShare> shares = records.shares(
-                self,
-                certified,
-                movements.stream().map(CorrectionPlanner::goods).toList());
+        List<Reversal> reversals = records.reversals(self, certified);
+        List<Goods> goods =
+                reversals.stream().flatMap(one -> one.goods().stream()).toList();
+        List<BrandShare> shares = records.shares(self, certified, goods);
         if (shares.isEmpty()) {
-            return MovementPlan.refused("", "capture.not-correctable");
+            return MovementPlan.refused(
+                    "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
         }
         List<Refusal> refusals =
                 rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, "correct", where, shares));
+        BrandShare all = BrandShare.together(goods.getFirst(), shares)
+                .of(
+                        goods.getFirst(),
+                        reversals.stream().mapToInt(Reversal::items).sum());
         return MovementPlan.unless(refusals, session -> {
-            List<BrandShare> one = List.of(merged(shares));
-            return recording.write(
+            Recorded recorded = recording.write(
                     session,
                     who,
                     recording.now("correct", where),
-                    one,
-                    (share, details) -> movements.stream()
-                            .<Statement>map(s -> new Correct(
-                                    goods(s),
-                                    new EntryName(
-                                            certified.batchId(),
-                                            certified.statements().indexOf(s)),
-                                    details))
-                            .toList());
+                    List.of(all),
+                    (share, details) -> statements(reversals, details));
+            return recorded instanceof Recorded.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;
         });
     }
 
-    private static BrandShare merged(List<BrandShare> shares) {
-        Set<String> products = new HashSet<>();
-        shares.forEach(share -> products.addAll(share.products()));
-        BrandShare first = shares.get(0);
-        return new BrandShare(
-                first.party(),
-                first.own(),
-                first.goods(),
-                products,
-                shares.stream().mapToInt(BrandShare::count).sum());
+    private static List<Statement> statements(List<Reversal> reversals, Details details) {
+        return reversals.stream()
+                .<Statement>flatMap(one -> one.goods().map(goods -> new Correct(goods, one.entry(), details)).stream())
+                .toList();
     }
 
-    private static Goods goods(Statement movement) {
-        return ((com.jitrace.chain.entry.Movement) movement).goods();
+    private static List<NamedGoods> movedOn(List<Reversal> reversals) {
+        return reversals.stream().map(Reversal::movedOn).reduce(Pieces.NONE, Pieces::or).stretches().stream()
+                .map(some -> NamedGoods.items(
+                        some.ref(), some.span().first(), some.span().last()))
+                .toList();
     }
 }

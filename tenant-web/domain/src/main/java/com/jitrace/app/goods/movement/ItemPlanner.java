@@ -17,7 +17,6 @@ import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,15 +34,15 @@ class ItemPlanner {
     private final MovementRules rules;
     private final Recording recording;
     private final Lots lots;
-    private final Clock clock;
+    private final LaterReturns returns;
 
     @Inject
-    ItemPlanner(SelectionResolver resolver, MovementRules rules, Recording recording, Lots lots, Clock clock) {
+    ItemPlanner(SelectionResolver resolver, MovementRules rules, Recording recording, Lots lots, LaterReturns returns) {
         this.resolver = resolver;
         this.rules = rules;
         this.recording = recording;
         this.lots = lots;
-        this.clock = clock;
+        this.returns = returns;
     }
 
     MovementPlan release(SignedIn who, ReleaseGoods command) {
@@ -56,7 +55,7 @@ class ItemPlanner {
         if (!goods.refusals().isEmpty()) {
             return new MovementPlan.Refused(goods.refusals());
         }
-        if (lot.isBlank() || lot.trim().length() > Lots.LABEL_CHARACTERS_MAX) {
+        if (!Lots.isLabel(lot)) {
             return MovementPlan.refused(lot, "capture.lot-form");
         }
         if (goods.shares().stream().anyMatch(share -> share.products().size() != 1)) {
@@ -69,7 +68,7 @@ class ItemPlanner {
                         who,
                         event,
                         goods.shares(),
-                        (share, details) -> withLot(session, lot.trim(), share, details)));
+                        (share, details) -> withLot(session, lot, share, details)));
     }
 
     MovementPlan release(SignedIn who, ReleaseRange command) {
@@ -95,9 +94,7 @@ class ItemPlanner {
     }
 
     private List<Statement> withLot(Session session, String label, BrandShare share, Details details) {
-        Lots.Named lot = lots.named(session, share.products().iterator().next(), label);
-        Release release = new Release(share.goods(), Optional.of(lot.id()), details);
-        return lot.opening().isPresent() ? List.of(lot.opening().get(), release) : List.of(release);
+        return lots.named(session, share.products().iterator().next(), label).releasing(share.goods(), details);
     }
 
     MovementPlan receive(SignedIn who, ReceiveGoods command) {
@@ -109,16 +106,24 @@ class ItemPlanner {
     }
 
     MovementPlan sell(SignedIn who, SellGoods command) {
-        long now = clock.millis();
+        long now = recording.now("sell", Optional.of(command.where())).at();
         long at = command.at().orElse(now);
         if (at > now + TILL_AHEAD_MILLIS_MAX || !EventTime.isRecent(Math.min(at, now), now)) {
             return MovementPlan.refused("at", "capture.time-window");
         }
-        return plan(
-                who,
-                resolver.asItems(who.organisation(), command.goods()),
-                new Recording.Event("sell", Optional.of(command.where()), Math.min(at, now)),
-                (share, details) -> List.of(new Sell(share.goods(), details)));
+        ResolvedSelection goods = resolver.asItems(who.organisation(), command.goods());
+        Recording.Event event = new Recording.Event("sell", Optional.of(command.where()), Math.min(at, now));
+        List<Refusal> refusals = refusals(who, event, goods);
+        return MovementPlan.unless(
+                refusals.isEmpty() && command.at().isPresent()
+                        ? returns.refusals(who.organisation(), goods.shares(), at)
+                        : refusals,
+                session -> recording.write(
+                        session,
+                        who,
+                        event,
+                        goods.shares(),
+                        (share, details) -> List.of(new Sell(share.goods(), details))));
     }
 
     MovementPlan takeBack(SignedIn who, ReturnGoods command) {

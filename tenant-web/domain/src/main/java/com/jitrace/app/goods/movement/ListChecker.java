@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,13 +37,29 @@ class ListChecker {
     /** Most rows whose items are joined in one entry; their items may all be apart. */
     static final int ROWS_PER_ENTRY = 4_000;
 
+    /** What the rules are told of a row beside its goods. */
+    private record Way(Optional<PlaceInput> region, String addressee) {
+        static Way of(String act, MovementList.Row row) {
+            return new Way(
+                    row.where().map(place -> new PlaceInput(place.region(), "")),
+                    act.equals("ship") ? row.other() : "");
+        }
+    }
+
     private final Organisations organisations;
     private final SelectionResolver resolver;
     private final MovementRules rules;
     private final CustodyRule custody;
+    private final LaterReturns returns;
 
     @Inject
-    ListChecker(Organisations organisations, SelectionResolver resolver, MovementRules rules, CustodyRule custody) {
+    ListChecker(
+            Organisations organisations,
+            SelectionResolver resolver,
+            MovementRules rules,
+            CustodyRule custody,
+            LaterReturns returns) {
+        this.returns = returns;
         this.organisations = organisations;
         this.resolver = resolver;
         this.rules = rules;
@@ -65,9 +82,8 @@ class ListChecker {
             }
         }
         items.stream()
-                .collect(Collectors.groupingBy(row -> row.where().map(PlaceInput::region)))
-                .forEach((region, rows) ->
-                        refuseItems(who, act, region.map(code -> new PlaceInput(code, "")), rows, refusals));
+                .collect(Collectors.groupingBy(row -> Way.of(act, row)))
+                .forEach((way, rows) -> refuseItems(who, act, way, rows, refusals));
         Optional<Refusal> gated = refusals.values().stream()
                 .filter(refusal -> refusal.code().equals(GatedParts.ONLY_AT_GATE))
                 .findFirst();
@@ -80,13 +96,21 @@ class ListChecker {
             }
         });
         if (act.equals("sell")) {
+            returns.refusals(who.organisation(), items).forEach(refusals::putIfAbsent);
             known.replaceAll((name, share) -> resolver.opened(who.organisation(), share));
             soldTwice(who, items, known).forEach(refusal -> put(refusals, units.get(refusal.subject()), refusal));
         }
-        known.forEach((name, share) ->
-                rules.refusals(who.organisation(), Movement.of(act, whereOf(units, name), List.of(share))).stream()
-                        .findFirst()
-                        .ifPresent(refusal -> put(refusals, units.get(name), refusal)));
+        known.forEach((name, share) -> {
+            MovementList.Row row = Objects.requireNonNull(units.get(name));
+            rules
+                    .refusals(
+                            who.organisation(),
+                            Movement.of(act, row.where(), List.of(share))
+                                    .to(Way.of(act, row).addressee()))
+                    .stream()
+                    .findFirst()
+                    .ifPresent(refusal -> put(refusals, row, refusal));
+        });
         Map<Integer, MovementList.RowRefusal> all = new TreeMap<>();
         refusals.forEach((row, refusal) -> all.put(row, new MovementList.RowRefusal(refusal, false)));
         if (act.equals("pack")) {
@@ -145,10 +169,6 @@ class ListChecker {
                 .or(() -> Optional.ofNullable(units.get(row.named().unit())));
     }
 
-    private static Optional<PlaceInput> whereOf(Map<String, MovementList.Row> units, String name) {
-        return Optional.ofNullable(units.get(name)).flatMap(MovementList.Row::where);
-    }
-
     private static void put(Map<Integer, Refusal> refusals, MovementList.@Nullable Row row, Refusal refusal) {
         if (row != null) {
             refusals.putIfAbsent(row.row(), refusal);
@@ -157,13 +177,10 @@ class ListChecker {
 
     /** Asks the rules again without the refused rows, because a later stage is asked only when the earlier ones pass. */
     private void refuseItems(
-            SignedIn who,
-            String act,
-            Optional<PlaceInput> where,
-            List<MovementList.Row> rows,
-            Map<Integer, Refusal> refusals) {
-        Function<List<MovementList.Row>, List<Refusal>> ask =
-                some -> rules.refusals(who.organisation(), Movement.ofEachItem(act, where, shares(who, some)));
+            SignedIn who, String act, Way way, List<MovementList.Row> rows, Map<Integer, Refusal> refusals) {
+        Function<List<MovementList.Row>, List<Refusal>> ask = some -> rules.refusals(
+                who.organisation(),
+                Movement.ofEachItem(act, way.region(), shares(who, some)).to(way.addressee()));
         List<MovementList.Row> open = rows;
         while (!open.isEmpty()) {
             List<Refusal> found = ask.apply(open);

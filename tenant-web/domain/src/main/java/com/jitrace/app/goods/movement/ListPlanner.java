@@ -1,10 +1,6 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -12,14 +8,7 @@ import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Receive;
-import com.jitrace.chain.entry.Release;
-import com.jitrace.chain.entry.Return;
-import com.jitrace.chain.entry.Sell;
-import com.jitrace.chain.entry.Ship;
-import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -30,18 +19,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
-/** Turns the checked rows of a list into shipments, receipts, sales, returns or releases; {@link ListPackingEntries} does it for packings. */
+/** Plans the checked rows of a list; {@link ListEntries} and {@link ListPackingEntries} write them. */
 @ApplicationScoped
 class ListPlanner {
-    /** Rows that become one entry for each brand: they share place, time and addressee. */
-    private record Group(Optional<PlaceInput> where, long at, String other) {}
-
     private final Organisations organisations;
     private final SelectionResolver resolver;
     private final Partners partners;
-    private final Recording recording;
+    private final ListEntries movements;
     private final ListPackingEntries packings;
 
     @Inject
@@ -49,12 +34,12 @@ class ListPlanner {
             Organisations organisations,
             SelectionResolver resolver,
             Partners partners,
-            Recording recording,
+            ListEntries movements,
             ListPackingEntries packings) {
         this.organisations = organisations;
         this.resolver = resolver;
         this.partners = partners;
-        this.recording = recording;
+        this.movements = movements;
         this.packings = packings;
     }
 
@@ -79,29 +64,7 @@ class ListPlanner {
             return MovementPlan.refused("", "partners.not-for-shipping");
         }
         return new MovementPlan.Ready(
-                session -> act.equals("pack") ? packings.write(session, work) : write(session, act, work));
-    }
-
-    private Recorded write(Session session, String act, Work work) {
-        Map<Group, List<MovementList.Row>> groups = work.rows().stream()
-                .collect(Collectors.groupingBy(
-                        good -> new Group(good.where(), good.at(), good.other()),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        Recording.Entries entries = recording.begin(session, work.items(work.rows()));
-        for (Map.Entry<Group, List<MovementList.Row>> one : groups.entrySet()) {
-            Group group = one.getKey();
-            Optional<String> refused = recording.add(
-                    session,
-                    entries,
-                    new Recording.Event(act, group.where(), group.at()),
-                    work.shares(one.getValue()),
-                    (share, details) -> List.of(statement(act, share.goods(), group.other(), details)));
-            if (refused.isPresent()) {
-                return new Recorded.NotRecorded(List.of(new Refusal("", refused.get())));
-            }
-        }
-        return recording.send(session, work.who(), act, entries);
+                session -> act.equals("pack") ? packings.write(session, work) : movements.write(session, act, work));
     }
 
     private boolean mayShip(Work work) {
@@ -110,17 +73,6 @@ class ListPlanner {
                         .map(BrandShare::party)
                         .distinct()
                         .allMatch(from -> partners.mayShip(from, to.getKey())));
-    }
-
-    private static Statement statement(String act, Goods goods, String to, Details details) {
-        return switch (act) {
-            case "ship" -> new Ship(goods, to, details);
-            case "receive" -> new Receive(goods, details);
-            case "sell" -> new Sell(goods, details);
-            case "return" -> new Return(goods, details);
-            case "release" -> new Release(goods, Optional.empty(), details);
-            default -> throw new IllegalStateException("an act that no list can have: " + act);
-        };
     }
 
     /**

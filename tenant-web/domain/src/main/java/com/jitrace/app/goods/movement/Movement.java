@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param shares the goods, by brand. For "assemble" and "disassemble" the first is the item, and the others are its parts with codes. Counted
  *     pieces ("stock") have no codes, so only the products and the count of their share have a meaning.
  * @param around the existing unit into which goods are packed or out of which they are taken, or ""
+ * @param addressee the party to which a plain shipment goes, or ""
  * @param itemByItem whether refusals must name items even where these fill a case, as for the rows of a file
  */
 public record Movement(
@@ -21,6 +22,7 @@ public record Movement(
         Optional<PlaceInput> where,
         List<BrandShare> shares,
         String around,
+        String addressee,
         boolean itemByItem) {
     /** How a movement comes about. All but the plain one check authorisation and custody in their own way before they are recorded. */
     public enum Procedure {
@@ -47,10 +49,14 @@ public record Movement(
     }
 
     public static Movement of(Procedure procedure, String act, Optional<PlaceInput> where, List<BrandShare> shares) {
-        return new Movement(procedure, act, where, shares, "", false);
+        return new Movement(procedure, act, where, shares, "", "", false);
     }
 
     public static Movement ofEachItem(String act, Optional<PlaceInput> where, List<BrandShare> shares) {
-        return new Movement(Procedure.PLAIN, act, where, shares, "", true);
+        return new Movement(Procedure.PLAIN, act, where, shares, "", "", true);
+    }
+
+    Movement to(String party) {
+        return new Movement(procedure, act, where, shares, around, party, itemByItem);
     }
 }

@@ -34,7 +34,7 @@ public record MovementList(String act, List<Row> rows) {
      *
      * @param row the number by which refusals name it
      * @param at when it happened, milliseconds since 1970, UTC
-     * @param other the addressee of a shipment, the unit to pack into, or ""
+     * @param other the addressee of a shipment, the unit to pack into, the lot of a release, or ""
      */
     public record Row(int row, Named named, Optional<PlaceInput> where, long at, String other) {}
 

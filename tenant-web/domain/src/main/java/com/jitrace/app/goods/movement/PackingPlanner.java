@@ -89,8 +89,8 @@ class PackingPlanner {
             return MovementPlan.refused(
                     named, Sscc.isMeant(named) && Sscc.read(named).isEmpty() ? code(named) : "capture.unknown-unit");
         }
-        Movement step =
-                new Movement(Movement.Procedure.PLAIN, target.act(), where, resolved.shares(), known.orElse(""), false);
+        Movement step = new Movement(
+                Movement.Procedure.PLAIN, target.act(), where, resolved.shares(), known.orElse(""), "", false);
         List<BrandShare> unreleased = target.release() ? unreleased(who, step) : List.of();
         List<Refusal> refusals = unreleased.isEmpty()
                 ? rules.firstRefusals(who.organisation(), step)

@@ -62,7 +62,8 @@ class ShipmentPlanner {
     }
 
     private List<Refusal> refusals(OrganisationId self, ShipGoods command, List<BrandShare> shares) {
-        return rules.firstRefusals(self, Movement.of(SHIP, command.where(), shares));
+        return rules.firstRefusals(
+                self, Movement.of(SHIP, command.where(), shares).to(command.toParty()));
     }
 
     private MovementPlan plan(SignedIn who, ShipGoods command, List<BrandShare> shares, List<Refusal> refusals) {

@@ -29,6 +29,10 @@ public enum BlockReason {
     /** They are to be taken out of a unit that does not directly contain them. */
     NOT_INSIDE,
     RECALLED,
+    /** They are recalled, and are to be shipped to somebody from whom they did not come. */
+    ONLY_BACK,
+    /** They were returned after the time of the sale that is to be recorded. */
+    RETURNED_LATER,
     /** Their receiver reported them as damaged. */
     DAMAGED,
     /** Their assembly has begun, and parts are missing. */

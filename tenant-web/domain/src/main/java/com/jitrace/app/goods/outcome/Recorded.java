@@ -10,14 +10,24 @@ public sealed interface Recorded {
      *
      * @param outboxIds rows in the organisation's outbox, at least one for each brand of the items
      * @param unit the unit of a packing or unpacking
+     * @param leftOut the items of a corrected record that have had a further step, and stay as they are
      */
-    record Waiting(List<Long> outboxIds, int items, Optional<Unit> unit) implements Recorded {
+    record Waiting(List<Long> outboxIds, int items, Optional<Unit> unit, List<NamedGoods> leftOut) implements Recorded {
+        public Waiting(List<Long> outboxIds, int items, Optional<Unit> unit) {
+            this(outboxIds, items, unit, List.of());
+        }
+
         public Waiting(List<Long> outboxIds, int items) {
             this(outboxIds, items, Optional.empty());
         }
 
         public Waiting {
             outboxIds = List.copyOf(outboxIds);
+            leftOut = List.copyOf(leftOut);
+        }
+
+        public Waiting without(List<NamedGoods> goods) {
+            return new Waiting(outboxIds, items, unit, goods);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.Session;
 
 /** Queries for part numbers, specifications and records in one organisation's database, in the caller's transaction. */
@@ -89,6 +90,17 @@ public final class Parts {
                 .setParameter("last", last)
                 .setMaxResults(ROWS_MAX)
                 .list();
+    }
+
+    /** Those of these serial numbers that a record of this part number has. */
+    public Set<String> usedSerials(String product, List<String> serials) {
+        return serials.isEmpty()
+                ? Set.of()
+                : Set.copyOf(Sql.of(
+                                "SELECT serial FROM part_record WHERE product_id = ? AND serial IN (?)",
+                                product,
+                                serials)
+                        .texts(session));
     }
 
     /** The records with this serial or lot number, of any maker. There is no limit, because a recall must reach the whole lot. */

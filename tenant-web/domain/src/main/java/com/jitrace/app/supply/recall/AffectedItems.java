@@ -27,17 +27,25 @@ final class AffectedItems {
         this.session = session;
     }
 
-    /** The effect of a recall with this scope; empty when the brand has no such product, batch or items on the chain. */
-    Optional<Effect> of(Scope scope) {
-        return spans(scope).map(spans -> {
-            Effect effect = Effect.NOTHING;
-            for (Span span : spans) {
+    /** The effect of a recall with these scopes, which do not overlap; empty without any, or when the chain lacks the goods of one. */
+    Optional<Effect> of(List<Scope> scopes) {
+        Effect effect = Effect.NOTHING;
+        for (Scope scope : scopes) {
+            Optional<List<Span>> spans = spans(scope);
+            if (spans.isEmpty()) {
+                return Optional.empty();
+            }
+            for (Span span : spans.get()) {
                 for (Run run : model.runs(session, span.ref(), span.first(), span.last())) {
                     effect = effect.and(run, span.first(), span.last());
                 }
             }
-            return effect;
-        });
+        }
+        return scopes.isEmpty() ? Optional.empty() : Optional.of(effect);
+    }
+
+    Optional<Effect> of(Scope scope) {
+        return of(List.of(scope));
     }
 
     private Optional<List<Span>> spans(Scope scope) {

@@ -5,8 +5,10 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -37,9 +39,11 @@ public class LiftDecision implements Decidable {
     @Override
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
-        Lift lift = new Lift(RecallDecision.scope(content), Optional.empty(), Optional.empty());
+        List<Statement> lifts = RecallDecision.scopes(content)
+                .<Statement>map(scope -> new Lift(scope, Optional.empty(), Optional.empty()))
+                .toList();
         long row = outbox.add(
-                session, decider.organisation(), content.text(Recalling.BRAND_PARTY), "lift", decider, List.of(lift));
+                session, decider.organisation(), content.text(Recalling.BRAND_PARTY), "lift", decider, lifts);
         return new Executed("submission:" + row);
     }
 }

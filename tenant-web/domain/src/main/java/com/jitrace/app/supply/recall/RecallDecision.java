@@ -5,14 +5,18 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Recall;
 import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Publishes a recall after a second administrator has approved it. */
@@ -41,21 +45,22 @@ public class RecallDecision implements Decidable {
     @Override
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
-        Recall recall = new Recall(scope(content), Optional.of(REASON), Optional.of(content.text(Recalling.NOTICE)));
+        Optional<String> notice = Optional.of(content.text(Recalling.NOTICE));
+        List<Statement> recalls = scopes(content)
+                .<Statement>map(scope -> new Recall(scope, Optional.of(REASON), notice))
+                .toList();
         long row = outbox.add(
-                session,
-                decider.organisation(),
-                content.text(Recalling.BRAND_PARTY),
-                "recall",
-                decider,
-                List.of(recall));
+                session, decider.organisation(), content.text(Recalling.BRAND_PARTY), "recall", decider, recalls);
         return new Executed("submission:" + row);
     }
 
-    static Scope scope(CanonicalJson content) {
-        if (content.fields().get(Recalling.SCOPE) instanceof CanonicalJson scope) {
-            return Scope.parse(scope);
+    static Stream<Scope> scopes(CanonicalJson content) {
+        if (!(content.fields().get(Recalling.SCOPE) instanceof CanonicalJson first)) {
+            throw new IllegalStateException("a request for a recall without its goods");
         }
-        throw new IllegalStateException("a request for a recall without its goods");
+        List<Json> further =
+                content.fields().get(Recalling.FURTHER_SCOPES) instanceof Json.Array array ? array.values() : List.of();
+        return Stream.concat(Stream.of(first), further.stream().map(CanonicalJson.class::cast))
+                .map(Scope::parse);
     }
 }

@@ -3,9 +3,9 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
@@ -75,12 +75,20 @@ class RecallSubjects {
         return range.count() == 1 ? String.valueOf(first) : first + "–" + (range.last() + 1);
     }
 
-    /** The lot with this label, unless several have it; otherwise the unit with this SSCC or id. */
-    Optional<Scope> named(Session session, String label) {
-        List<ProductionLot> found = lots.labelled(session, label);
-        return found.size() == 1
-                ? Optional.<Scope>of(new Scope.OfLot(found.get(0).id()))
-                : units.unit(session, label).map(Scope.OfUnit::new);
+    /**
+     * The lots with this label, of all products or of one; otherwise the unit with this SSCC or id, and the items that were in it and have left it.
+     */
+    List<Scope> named(Session session, String label, Optional<String> product) {
+        List<Scope> found = lots.labelled(session, label).stream()
+                .filter(lot -> product.map(lot.productId()::equals).orElse(true))
+                .filter(lot -> session.find(CertifiedLot.class, lot.id()) != null)
+                .<Scope>map(lot -> new Scope.OfLot(lot.id()))
+                .toList();
+        return found.isEmpty()
+                ? units.unit(session, label)
+                        .map(unit -> NamedScopes.ofUnit(session, unit))
+                        .orElse(List.of())
+                : found;
     }
 
     /** The GTIN of a product; empty when the brand has none with this id. */

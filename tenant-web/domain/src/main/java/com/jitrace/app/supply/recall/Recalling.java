@@ -8,12 +8,14 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
@@ -45,6 +47,7 @@ public class Recalling {
 
     static final String BRAND_PARTY = "brandParty";
     static final String SCOPE = "scope";
+    static final String FURTHER_SCOPES = "furtherScopes";
     static final String NOTICE = "notice";
 
     private final UnitOfWork unitOfWork;
@@ -67,16 +70,23 @@ public class Recalling {
         this.requests = requests;
     }
 
-    /** The effect that a recall with this scope would have now; empty when this brand has no such goods on the chain. */
-    public Optional<Effect> simulate(Scope scope) {
-        return unitOfWork.inOwnDatabase(session -> new AffectedItems(model, session).of(scope));
+    /** The effect that a recall with these scopes would have now; empty when this brand has no such goods on the chain. */
+    public Optional<Effect> simulate(List<Scope> scopes) {
+        return unitOfWork.inOwnDatabase(session -> new AffectedItems(model, session).of(scopes));
     }
 
     /**
-     * The production lot with this label, or the case or pallet with this SSCC or id; empty when there is none, or when several lots have the label.
+     * The production lots with this label, or all that is or was in the case or pallet with this SSCC or id; none when there is no such thing.
+     *
+     * @param product keeps to the lot of this product
      */
-    public Optional<Scope> named(String lotOrUnit) {
-        return unitOfWork.inOwnDatabase(session -> subjects.named(session, lotOrUnit.trim()));
+    public List<Scope> named(String lotOrUnit, Optional<String> product) {
+        return unitOfWork.inOwnDatabase(session -> subjects.named(session, lotOrUnit.trim(), product));
+    }
+
+    /** Of the scopes that {@link #named} gave, what has to be lifted to end their recall. */
+    public List<Scope> toLift(List<Scope> named) {
+        return unitOfWork.inOwnDatabase(session -> NamedScopes.toLift(named, model.recallsInForce(session)));
     }
 
     /** The GTIN of a product, with which its recall is confirmed; empty when this brand has no such product. */
@@ -84,9 +94,9 @@ public class Recalling {
         return unitOfWork.inOwnDatabase(session -> subjects.gtin(session, product));
     }
 
-    /** Requests a recall. */
-    public Asking ask(Scope scope, RecallNotice notice) {
-        return ask("recall", scope, session -> requests.words(session, notice));
+    /** Requests one recall of all these scopes; it is called after the first. */
+    public Asking ask(List<Scope> scopes, RecallNotice notice) {
+        return ask("recall", scopes, session -> requests.words(session, notice));
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
@@ -119,20 +129,26 @@ public class Recalling {
     }
 
     /** Requests the lifting of a recall. */
-    public Asking askToLift(Scope scope) {
-        return ask("recall.lift", scope, session -> CanonicalJson.EMPTY);
+    public Asking askToLift(List<Scope> scopes) {
+        return ask("recall.lift", scopes, session -> CanonicalJson.EMPTY);
     }
 
-    private Asking ask(String kind, Scope scope, java.util.function.Function<Session, CanonicalJson> words) {
+    private Asking ask(String kind, List<Scope> scopes, Function<Session, CanonicalJson> words) {
         SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            Optional<Effect> effect = new AffectedItems(model, session).of(scope);
+            Optional<Effect> effect = new AffectedItems(model, session).of(scopes);
             if (effect.isEmpty()) {
                 return new NotAsked("recall.unknown-goods");
             }
-            CanonicalJson content = content(words.apply(session), party, effect.get(), scope);
-            return new Asked(requests.ask(session, kind, scope, content), effect.get());
+            CanonicalJson content = content(words.apply(session), party, effect.get(), scopes.getFirst());
+            if (scopes.size() > 1) {
+                content = content.with(
+                        FURTHER_SCOPES,
+                        new Json.Array(
+                                scopes.stream().skip(1).<Json>map(Scope::write).toList()));
+            }
+            return new Asked(requests.ask(session, kind, scopes.getFirst(), content), effect.get());
         });
     }
 

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
@@ -146,7 +147,14 @@ public class ImportingRecords {
                 unitOfWork.newId(),
                 first.get().productId(),
                 Hash.over(bytes).hex(),
-                file,
+                assignments
+                        .find(
+                                who.organisation(),
+                                first.get().brand(),
+                                first.get().productId())
+                        .map(assignment ->
+                                file.readAs(assignment.specification().specification()))
+                        .orElse(file),
                 who.accountId(),
                 unitOfWork.now());
         unitOfWork.inDatabaseOf(who.organisation(), session -> {
@@ -249,6 +257,8 @@ public class ImportingRecords {
     private DryRun dryRun(SignedIn who, PartImport row) {
         CheckingFile.Result result = checkWithRegistered(who, row);
         Table table = row.file().table();
+        List<Sentence> serials = unitOfWork.inDatabaseOf(
+                who.organisation(), session -> RepeatedSerials.notes(session, row.productId(), table, result.good()));
         return new DryRun(
                 row.id(),
                 row.productId(),
@@ -257,7 +267,7 @@ public class ImportingRecords {
                 result.good().size(),
                 result.faults(),
                 table.lines(),
-                table.notes(),
+                Stream.concat(table.notes().stream(), serials.stream()).toList(),
                 ColumnReading.of(table, header -> header));
     }
 

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,6 +35,12 @@ record RecordFile(Table table) {
     private static final List<String> FIELDS = List.of("code", "serial", "certificate");
     private static final Map<String, String> SYNONYMS =
             Map.of("编码", "code", "codigo", "code", "codice", "code", "序列号", "serial", "证书", "certificate");
+
+    /** Folded headers for the numbers of lot and piece; a characteristic of the same name goes first. */
+    private static final Map<String, Pattern> NUMBERS = Map.of(
+            "lot", Pattern.compile("(lot|batch|charge|los|lote|lotto)(no|nr|number|id|n?nummer)?|批号|批次号?|生产批号"),
+            "serial", Pattern.compile("serial(no|nr|number)?|sn|serien(nr|nummer)|序列号|出厂编号"));
+
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?\\S)\\s*\\[(.+)]");
     private static final TableKind KIND = new TableKind(
             BYTES_MAX,
@@ -96,6 +103,24 @@ record RecordFile(Table table) {
                                 .findFirst()
                                 .orElse(name)))
                 .toList();
+    }
+
+    /** The file with our words for its columns of lots and serial numbers. */
+    RecordFile readAs(Specification specification) {
+        Map<Integer, String> renamed = new TreeMap<>();
+        NUMBERS.forEach((field, usual) -> {
+            int[] columns = IntStream.range(0, header().size())
+                    .filter(column ->
+                            usual.matcher(Spelling.fold(header().get(column))).matches())
+                    .filter(column -> !TypedValues.isCharacteristic(specification, withoutUnit(header().get(column))))
+                    .toArray();
+            if (columns.length == 1
+                    && header().stream().noneMatch(field::equalsIgnoreCase)
+                    && !TypedValues.isCharacteristic(specification, field)) {
+                renamed.put(columns[0], field);
+            }
+        });
+        return renamed.isEmpty() ? this : new RecordFile(new Corrections(renamed, List.of()).of(table));
     }
 
     private static String withoutUnit(String name) {

@@ -25,6 +25,11 @@ final class TypedValues {
     /** Units in capitals that can mean milli as well as mega. */
     private static final Pattern MILLI_OR_MEGA = Pattern.compile("\\bM(W|V|PA|OHM|N|J)\\b");
 
+    /** What a laboratory writes for a value beyond what it can measure. */
+    private static final Pattern BOUND = Pattern.compile("([<>]) ?(.+)");
+
+    private static final Pattern NO_VALUE = Pattern.compile("(?i)-{1,3}|/|n[/.]? ?a\\.?|k\\. ?a\\.|无|不适用");
+
     private TypedValues() {}
 
     static Map<String, RecordCheck.Cell> asSpecified(Specification specification, Map<String, RecordCheck.Cell> typed) {
@@ -77,7 +82,27 @@ final class TypedValues {
                 : text;
     }
 
+    /** Whether a characteristic is meant by this name. */
+    static boolean isCharacteristic(Specification specification, String name) {
+        return named(specification, name).isPresent();
+    }
+
     private static RecordCheck.Cell value(Characteristic characteristic, String text, String unit) {
+        String plain = Spelling.plain(text);
+        if (NO_VALUE.matcher(plain).matches() && characteristic.target().fit(text) != NominalValue.Fit.FITS) {
+            return new RecordCheck.Cell("", unit);
+        }
+        Matcher bound = BOUND.matcher(plain);
+        if (characteristic.target() instanceof NominalValue.Number && bound.matches()) {
+            RecordCheck.Cell end = exactValue(characteristic, bound.group(2), unit);
+            if (Decimal.read(end.text()).isPresent()) {
+                return new RecordCheck.Cell(bound.group(1) + end.text(), end.unit());
+            }
+        }
+        return exactValue(characteristic, text, unit);
+    }
+
+    private static RecordCheck.Cell exactValue(Characteristic characteristic, String text, String unit) {
         if (characteristic.target() instanceof NominalValue.Number target
                 && Decimal.read(text).isEmpty()) {
             String meant = unit.isEmpty() && text.endsWith(characteristic.unit()) ? characteristic.unit() : unit;

@@ -44,7 +44,7 @@ public sealed interface NominalValue {
         public Fit fit(String measured) {
             Optional<BigDecimal> value = Decimal.read(measured);
             if (value.isEmpty()) {
-                return Fit.DIFFERS;
+                return coversAllOf(measured) ? Fit.FITS : Fit.DIFFERS;
             }
             BigDecimal off = value.get().subtract(nominal);
             if (lower.isEmpty() && upper.isEmpty()) {
@@ -53,6 +53,26 @@ public sealed interface NominalValue {
             boolean within = lower.map(least -> off.compareTo(least) >= 0).orElse(true)
                     && upper.map(most -> off.compareTo(most) <= 0).orElse(true);
             return within ? Fit.FITS : Fit.OUT_OF_TOLERANCE;
+        }
+
+        /** Whether each value that a bound like {@code <0.5} or {@code >99} allows is in tolerance. Below a positive bound, none is taken as negative. */
+        private boolean coversAllOf(String bound) {
+            Optional<BigDecimal> least = lower.map(nominal::add);
+            Optional<BigDecimal> most = upper.map(nominal::add);
+            if (bound.startsWith("<")) {
+                return Decimal.read(bound.substring(1))
+                        .filter(end ->
+                                most.filter(limit -> end.compareTo(limit) <= 0).isPresent())
+                        .filter(end -> least.map(limit -> limit.signum() <= 0 && end.signum() > 0)
+                                .orElse(true))
+                        .isPresent();
+            }
+            return bound.startsWith(">")
+                    && most.isEmpty()
+                    && Decimal.read(bound.substring(1))
+                            .filter(end -> least.filter(limit -> end.compareTo(limit) >= 0)
+                                    .isPresent())
+                            .isPresent();
         }
 
         @Override

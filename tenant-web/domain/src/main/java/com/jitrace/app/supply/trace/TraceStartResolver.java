@@ -19,6 +19,7 @@ import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -48,7 +49,8 @@ class TraceStartResolver {
 
     /**
      * An item by its code, link or name (7F3KQ/11, 7F3KQ no. 12), a batch by its reference, a lot by its label or id, or goods by the serial or lot number in
-     * their maker's records. Empty when several lots have the number.
+     * their maker's records. A label names the lots of all products that have it; empty when one of several is of counted pieces, or when
+     * several makers or part numbers have the number in their records.
      */
     Optional<Origin> find(OrganisationId self, String typed) {
         String text = typed.trim();
@@ -98,16 +100,26 @@ class TraceStartResolver {
                 ? List.of(text)
                 : lots.labelled(session, text).stream().map(ProductionLot::id).toList();
         Genealogy genealogy = new Genealogy(session);
+        List<Origin.Stretch> items = new ArrayList<>();
+        List<String> used = new ArrayList<>();
+        boolean counted = false;
         for (String id : ids) {
-            List<Origin.Stretch> items = new ArrayList<>();
-            for (ItemRun row : genealogy.itemsOf(id)) {
-                join(items, new Origin.Stretch(row.ref(), row.run().span()));
-            }
-            if (!items.isEmpty() || !genealogy.flowsOf(id, 1).isEmpty()) {
-                return Optional.of(new Origin(text, id, items));
+            List<ItemRun> rows = genealogy.itemsOf(id);
+            rows.forEach(
+                    row -> join(items, new Origin.Stretch(row.ref(), row.run().span())));
+            boolean flows = !genealogy.flowsOf(id, 1).isEmpty();
+            counted |= flows;
+            if (flows || !rows.isEmpty()) {
+                used.add(id);
             }
         }
-        return Optional.empty();
+        if (used.size() == 1) {
+            return Optional.of(new Origin(text, used.getFirst(), items));
+        }
+        // counted pieces have no names, so a trace can follow only one lot of them
+        items.sort(Comparator.comparing(Origin.Stretch::ref)
+                .thenComparing(some -> some.span().first()));
+        return used.isEmpty() || counted ? Optional.empty() : Optional.of(new Origin(text, "", items));
     }
 
     private Optional<Origin> recorded(Session session, String text) {

@@ -4,7 +4,6 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.chain.entry.Correct;
@@ -81,22 +80,11 @@ final class CorrectionWriter {
         rest.forEach(other -> journal.items(step, unit.id(), ref, List.of(other), (ItemState state) -> state));
     }
 
-    /** The items of the event, within the span, that no later entry touched. */
     private List<Run.Span> untouchedSince(ItemEvent event, Run.Span span) {
-        List<Run.Span> left = new ArrayList<>();
-        span.and(new Run.Span(event.first(), event.last())).ifPresent(left::add);
-        List<Run.Span> later = new ArrayList<>();
-        for (ItemEvent other : model.stepsAfter(session, event.ref(), event.leafIndex())) {
-            if (other.viaUnit().isEmpty() && other.leafIndex() < journal.line().leaf()) {
-                later.add(new Run.Span(other.first(), other.last()));
-            }
-        }
-        for (RecallFlag flag : model.itemRecalls(session, event.ref())) {
-            if (Math.max(flag.leafIndex(), flag.liftedLeaf()) > event.leafIndex()) {
-                later.add(new Run.Span(flag.target().first(), flag.target().last()));
-            }
-        }
-        for (Run.Span touched : later) {
+        List<Run.Span> left =
+                span.and(new Run.Span(event.first(), event.last())).stream().toList();
+        for (Run.Span touched :
+                model.touchedSince(session, event, journal.line().leaf())) {
             left = without(left, touched);
         }
         return left;

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.hibernate.query.Query;
 
@@ -233,6 +234,17 @@ public class ReadModel {
         return session.createQuery("from ItemEvent e where e.entry = :entry order by e.id.part", ItemEvent.class)
                 .setParameter("entry", entry)
                 .list();
+    }
+
+    /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
+    public List<Run.Span> touchedSince(Session session, ItemEvent step, long beforeLeaf) {
+        Stream<Run.Span> moved = stepsAfter(session, step.ref(), step.leafIndex()).stream()
+                .filter(other -> other.viaUnit().isEmpty() && other.leafIndex() < beforeLeaf)
+                .map(other -> new Run.Span(other.first(), other.last()));
+        Stream<Run.Span> recalled = itemRecalls(session, step.ref()).stream()
+                .filter(flag -> Math.max(flag.leafIndex(), flag.liftedLeaf()) > step.leafIndex())
+                .map(flag -> new Run.Span(flag.target().first(), flag.target().last()));
+        return Stream.concat(moved, recalled).toList();
     }
 
     /** The steps of a batch's items after an index of the log. */

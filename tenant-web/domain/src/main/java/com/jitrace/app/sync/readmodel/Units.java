@@ -49,6 +49,16 @@ public record Units(Session session) {
                 .list();
     }
 
+    /** The steps that put items into the unit, or into a unit that is inside it now; the items may have left since. */
+    public List<ItemEvent> packings(String id) {
+        return session.createQuery(
+                        "select e from UnitEvent u join ItemEvent e on e.id.leafIndex = u.id.leafIndex"
+                                + " where u.id.unit in (:units) and e.act = 'pack' and e.packedIn = u.id.unit",
+                        ItemEvent.class)
+                .setParameterList("units", within(id))
+                .list();
+    }
+
     /** The steps of a unit's history, oldest first. */
     public List<UnitEvent> journey(String id) {
         return session.createQuery("from UnitEvent e where e.id.unit = :unit order by e.id.leafIndex", UnitEvent.class)

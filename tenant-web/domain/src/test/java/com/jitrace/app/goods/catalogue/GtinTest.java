@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GtinTest {
     @Test
@@ -24,5 +26,17 @@ class GtinTest {
         assertThat(Gtin.read("9506000134352").orElseThrow().isUnder("")).isFalse();
         assertThat(Gtin.read("614141123452").orElseThrow().isUnder("0614141")).isTrue();
         assertThat(Gtin.read("614141123452").orElseThrow().isUnder("614141")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "04252614,00042100005264",
+        "01234565,00012345000065",
+        "01234531,00012300000451",
+        "01234543,00012340000053",
+        "96385074,00000096385074"
+    })
+    void eightDigitsThatBeginWithZeroAreAUpcE(String typed, String gtin) {
+        assertThat(Gtin.read(typed)).contains(new Gtin(gtin));
     }
 }

@@ -88,7 +88,7 @@ class AssemblingItemsTest {
     }
 
     @Test
-    void aRecalledPartStopsTheItemTwoLevelsAboveUntilThatIsRecalledToo() {
+    void aRecalledPartStopsTheItemTwoLevelsAbove() {
         stockSeals();
         bill(2);
         String bicycle = works.maker.product("Bicycle");
@@ -105,7 +105,7 @@ class AssemblingItemsTest {
         recall(works.ref);
         assertThat(ship(code)).containsExactly("capture.blocked-parts");
         recall(batch);
-        assertThat(ship(code)).isEmpty();
+        assertThat(ship(code)).as("now it goes only back").containsExactly("capture.only-back");
     }
 
     @Test
@@ -139,7 +139,8 @@ class AssemblingItemsTest {
 
     private void recall(String batch) {
         Recalling.Asked asked = (Recalling.Asked) works.admin(
-                Recalling.class, it -> it.ask(new Scope.OfBatch(batch), new RecallNotice("It leaks", "Do not ride")));
+                Recalling.class,
+                it -> it.ask(List.of(new Scope.OfBatch(batch)), new RecallNotice("It leaks", "Do not ride")));
         asSecond(() -> works.application.the(TwoPersons.class).decide(asked.approvalId(), true));
         works.settle();
     }

@@ -23,8 +23,8 @@ class AnsweringRecallsTest {
     private final TestChannel wine = TestChannel.of("Recalled wine");
 
     private Recalling.Published recalled(Scope scope) {
-        Recalling.Asked asked =
-                (Recalling.Asked) wine.asBrand(() -> recalling.ask(scope, new RecallNotice("Glass", "Bring it back")));
+        Recalling.Asked asked = (Recalling.Asked)
+                wine.asBrand(() -> recalling.ask(List.of(scope), new RecallNotice("Glass", "Bring it back")));
         assertThat(wine.asBrand(recalling::waiting))
                 .extracting(Recalling.Requested::kind)
                 .containsExactly("recall");

@@ -5,8 +5,9 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.CorrectRecord;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.CorrectRecord;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.TwoPersons;
@@ -93,9 +94,9 @@ class ScanningPartsTest {
         assertThat(sendBack(part.goods(), "again")).isEqualTo(new ClearingGates.NotCleared("receiving.not-lying"));
         WORKS.settle();
         long shipment = WORKS.read(Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")::number);
-        WORKS.admin(RecordingMovements.class, it -> it.record(new CorrectRecord(shipment, PLACE)));
-        WORKS.settle();
-        assertThat(WORKS.holder(10)).as("a correction is no way in").isEmpty();
+        Recorded corrected = WORKS.admin(RecordingMovements.class, it -> it.record(new CorrectRecord(shipment, PLACE)));
+        assertThat(corrected).as("a correction is no way in").isInstanceOf(Recorded.NotRecorded.class);
+        assertThat(WORKS.holder(10)).isEmpty();
         takeBack("too thick");
         assertThat(WORKS.holder(10)).isEqualTo(WORKS.supplierParty);
         WORKS.ship(10, 10);

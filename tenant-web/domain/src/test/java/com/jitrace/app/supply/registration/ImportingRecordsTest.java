@@ -49,6 +49,24 @@ class ImportingRecordsTest {
         assertThat(commit(works, id, TestWorks.PLACE)).isInstanceOf(ImportingRecords.Receipt.class);
     }
 
+    @Test
+    void aSerialNumberOfAnotherRowOrOfARegisteredPartIsNoted() {
+        TestWorks works = new TestWorks(4, "DE");
+        RegisteringParts.Made made =
+                new RegisteringParts.Made(works.code(0), 1, "SN-1", "", "", TestWorks.thickness(TestWorks.GOOD));
+        works.supplier(RegisteringParts.class, it -> it.register(made, TestWorks.PLACE, false));
+        byte[] file = "code,S/N,thickness [mm]\n%s,SN-1,2.5\n%s,SN-2,2.5\n%s,SN-2,2.5"
+                .formatted(works.code(1), works.code(2), works.code(3))
+                .getBytes(StandardCharsets.UTF_8);
+
+        ImportingRecords.DryRun run =
+                (ImportingRecords.DryRun) works.supplier(ImportingRecords.class, it -> it.read(file));
+
+        assertThat(run.good()).isEqualTo(3);
+        assertThat(run.notes())
+                .contains(Sentence.of("table.serial-used", 2, "SN-1"), Sentence.of("table.serial-twice", 4, "SN-2", 3));
+    }
+
     private static ImportingRecords.Outcome commit(TestWorks works, String id, Optional<PlaceInput> where) {
         return works.supplier(
                 ImportingRecords.class, it -> it.commit(id, new ImportingRecords.Wish(false, false, where)));

@@ -12,7 +12,11 @@ import com.jitrace.app.supply.specification.SpecificationText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordCheckTest {
     private static RecordCheck.Result check(String serial, String certificate, Map<String, Cell> cells) {
@@ -127,5 +131,28 @@ class RecordCheckTest {
         PartRecord record = result.record().orElseThrow();
         assertThat(record.measured().values()).containsExactly(Map.entry("length", new Measured.Value("10.05", "mm")));
         assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0;0;10|<0.5|<0.5|", "0;0;10|< 0,5 %|<0.5|", "0;0;10|＜10|<10|", "0;0;10|<12|<12|DIFFERS",
+                        "0;0;10|>5|>5|DIFFERS",
+                "8;-1;2|<9|<9|DIFFERS", "99;0;|>99.5|>99.5|", "99;0;|>98|>98|DIFFERS", "0;0;10|n/a||MISSING",
+                        "0;0;10|–||MISSING"
+            })
+    void aBoundFitsWhenAllThatItAllowsDoesAndADashIsNoValue(
+            String limits, String typed, @Nullable String recorded, @Nullable Kind fault) {
+        String[] limit = limits.split(";", -1);
+        Specification moisture = new Specification(
+                List.of(SomeParts.number("moisture", "%", limit[0], limit[1], limit[2], false)), List.of());
+
+        RecordCheck.Result result = new RecordCheck(moisture, SomeParts.PRODUCT, 1)
+                .check("ABCDE/17", new RecordCheck.Typed("", "", Map.of("moisture", new Cell(typed, "%"))));
+
+        assertThat(result.record().orElseThrow().measured().value("moisture").map(Measured.Value::text))
+                .isEqualTo(Optional.ofNullable(recorded));
+        assertThat(result.faults().stream().map(RecordFault::kind).findFirst()).isEqualTo(Optional.ofNullable(fault));
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.supply.part.SomeParts;
+import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.table.BoundedWorkbook;
 import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.Spreadsheet;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordFileTest {
     private static final String SHEET = """
@@ -131,5 +135,24 @@ class RecordFileTest {
         } catch (UnreadableTable refused) {
             return Optional.empty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Batch,lot",
+        "Lot No.,lot",
+        "Charge,lot",
+        "批号,lot",
+        "Serial number,serial",
+        "S/N,serial",
+        "Colour,Colour"
+    })
+    void usualHeadersMeanLotAndSerialUnlessACharacteristicHasThem(String header, String meaning)
+            throws UnreadableTable {
+        RecordFile file = RecordFile.read(("code," + header + "\nX,A1\n").getBytes(StandardCharsets.UTF_8));
+        Specification withIt = new Specification(List.of(SomeParts.number(header, "1", "1", "", "", false)), List.of());
+
+        assertThat(file.readAs(SomeParts.shaft()).header()).containsExactly("code", meaning);
+        assertThat(file.readAs(withIt).header()).containsExactly("code", header);
     }
 }

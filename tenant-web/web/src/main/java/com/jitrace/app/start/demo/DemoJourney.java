@@ -164,7 +164,7 @@ public class DemoJourney {
         Recalling.Asking asking = persons.as(
                 "brand-admin@demo",
                 () -> recalling.ask(
-                        new Scope.OfBatch(ref),
+                        List.of(new Scope.OfBatch(ref)),
                         new RecallNotice(
                                 "glass splinters were found in two bottles",
                                 "Do not drink it. Bring it back to the shop; you get your money back")));

@@ -7,6 +7,7 @@ import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -65,7 +66,7 @@ public final class JourneySection {
                     wording.day(step.event().blockTime()),
                     Regions.withCity(step.city(), step.event().region(), text.language()),
                     wording.author(step),
-                    isOneSided(steps, i) ? text.say("journey.one-sided") : ""));
+                    remark(steps, i).map(text::say).orElse("")));
         }
         return stops;
     }
@@ -83,6 +84,20 @@ public final class JourneySection {
                         .filter(map -> !map.points().isEmpty())
                         .toList()
                 : List.of();
+    }
+
+    /** The key of what has to be said about a step. */
+    static Optional<String> remark(List<Verdict.Step> steps, int at) {
+        boolean takenBack = steps.get(at).event().act().equals("ship")
+                && at + 1 < steps.size()
+                && steps.get(at + 1).event().act().equals("correct")
+                && steps.get(at + 1)
+                        .event()
+                        .author()
+                        .equals(steps.get(at).event().author());
+        return takenBack
+                ? Optional.of("journey.taken-back")
+                : Optional.of("journey.one-sided").filter(key -> isOneSided(steps, at));
     }
 
     /** Whether a shipment has no receipt yet, so that only one party has stated it. */

@@ -3,29 +3,43 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.custody.RecalledGoods;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
-/** Recalled goods cannot be sold. */
+/** Recalled goods cannot be sold, and are shipped only back: to their brand, their maker, or a party that had them before. */
 @ApplicationScoped
 class RecallRule implements MovementRule {
     private final RecalledGoods recalled;
     private final Projector projector;
+    private final SelectionResolver resolver;
+    private final Databases databases;
 
     @Inject
-    RecallRule(RecalledGoods recalled, Projector projector) {
+    RecallRule(RecalledGoods recalled, Projector projector, SelectionResolver resolver, Databases databases) {
+        this.resolver = resolver;
+        this.databases = databases;
         this.recalled = recalled;
         this.projector = projector;
     }
 
     @Override
     public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("sell");
+        return act.equals("sell") || (act.equals("ship") && procedure == Movement.Procedure.PLAIN);
     }
 
     @Override
@@ -43,7 +57,38 @@ class RecallRule implements MovementRule {
 
     private List<BlockedGoods> recalled(OrganisationId self, Movement movement) {
         return movement.shares().stream()
-                .flatMap(share -> recalled.among(self, share).stream())
+                .flatMap(share -> movement.act().equals("sell")
+                        ? recalled.among(self, share).stream()
+                        : goingOn(self, share, movement.addressee()))
                 .toList();
+    }
+
+    private Stream<BlockedGoods> goingOn(OrganisationId self, BrandShare share, String addressee) {
+        if (addressee.isEmpty() || !recalled.hasRecalls(share.party().tenant())) {
+            return Stream.empty();
+        }
+        BrandShare items = share.goods() instanceof Goods.OfUnit ? resolver.opened(self, share) : share;
+        return recalled.among(self, items).stream()
+                .filter(one -> !databases.of(
+                        share.party().tenant(),
+                        session -> isBack(session, one.goods(), share.party().id(), addressee)))
+                .map(one -> new BlockedGoods(BlockReason.ONLY_BACK, one.goods(), one.other(), one.remedy()));
+    }
+
+    /** Judged in the brand's read model, which has every step. */
+    private static boolean isBack(Session session, NamedGoods goods, String sender, String addressee) {
+        if (Sql.of("SELECT COUNT(*) FROM rm_batch WHERE ref = ? AND brand = ?", goods.ref(), addressee)
+                        .number(session)
+                > 0) {
+            return true;
+        }
+        Map<String, Long> firstSteps = Sql.of(
+                        "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
+                                + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
+                        goods.ref(),
+                        goods.last(),
+                        goods.first())
+                .sums(session);
+        return firstSteps.getOrDefault(addressee, Long.MAX_VALUE) < firstSteps.getOrDefault(sender, Long.MAX_VALUE);
     }
 }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Imports a file of movements: upload it, correct the faulty cells, and record it once. The address has the import's id. */
@@ -249,7 +250,9 @@ public class ImportPage {
 
     /** The fields that can be assigned to a column. */
     public List<String> fields() {
-        return java.util.Arrays.stream(ImportFile.Field.values())
+        return Stream.of(ImportFile.Field.values())
+                .filter(field -> field != ImportFile.Field.LOT
+                        || run().filter(run -> field.isOf(run.act())).isPresent())
                 .map(ImportFile.Field::written)
                 .toList();
     }

@@ -31,7 +31,19 @@ public class MovementOutcome {
 
     /** Goes to the page with a message about the act, or stays and shows what is wrong. */
     public @Nullable String tell(String page, String act, Recorded recorded) {
-        if (recorded instanceof Recorded.Waiting waiting) {
+        if (recorded instanceof Recorded.Waiting waiting && !waiting.leftOut().isEmpty()) {
+            String names = waiting.leftOut().stream()
+                    .limit(REFUSALS_SHOWN_MAX)
+                    .map(goods -> shell.items(goods.toString()))
+                    .collect(Collectors.joining(", "));
+            int items = waiting.leftOut().stream().mapToInt(NamedGoods::count).sum();
+            return shell.go(
+                    page,
+                    "goods.recorded.in-part",
+                    waiting.items(),
+                    items,
+                    waiting.leftOut().size() > REFUSALS_SHOWN_MAX ? names + " …" : names);
+        } else if (recorded instanceof Recorded.Waiting waiting) {
             return shell.go(
                     page,
                     "goods.recorded." + act,

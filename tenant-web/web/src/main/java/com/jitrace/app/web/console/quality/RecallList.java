@@ -96,7 +96,7 @@ public class RecallList {
         Recalling.Asking asking = all().stream()
                 .filter(one -> id.equals(String.valueOf(one.id())) && !one.lifted())
                 .findFirst()
-                .map(one -> recalling.askToLift(one.scope()))
+                .map(one -> recalling.askToLift(List.of(one.scope())))
                 .orElseGet(() -> new Recalling.NotAsked("recall.unknown-goods"));
         return asking instanceof Recalling.NotAsked not
                 ? shell.refuse(shell.say(not.code()))

@@ -66,16 +66,16 @@ public class RecallsPage {
 
     /** Shows the effect of the recall; writes nothing. */
     public @Nullable String simulate() {
-        effect = scope().flatMap(recalling::simulate).orElse(null);
+        effect = recalling.simulate(scopes()).orElse(null);
         return effect == null ? shell.refuse(shell.say("recalls.choose")) : null;
     }
 
     public @Nullable String recall() {
-        Optional<Scope> scope = scope();
-        if (scope.isEmpty()) {
+        List<Scope> scopes = scopes();
+        if (scopes.isEmpty()) {
             return shell.refuse(shell.say("recalls.choose"));
         }
-        effect = recalling.simulate(scope.get()).orElse(null);
+        effect = recalling.simulate(scopes).orElse(null);
         if (!confirmation.trim().equalsIgnoreCase(word())) {
             return shell.refuseAt("confirmation", shell.say("recalls.not-confirmed", word()));
         }
@@ -83,15 +83,18 @@ public class RecallsPage {
         if (notice.isEmpty()) {
             return shell.refuseAt(reason.isBlank() ? "reason" : "remedy", shell.say("recalls.words", CHARACTERS_MAX));
         }
-        return recalling.ask(scope.get(), notice.get()) instanceof Recalling.NotAsked not
+        return recalling.ask(scopes, notice.get()) instanceof Recalling.NotAsked not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("recalls", "recalls.asked");
     }
 
+    private List<Scope> scopes() {
+        return lotOrUnit.isBlank()
+                ? scope().stream().toList()
+                : recalling.named(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
+    }
+
     private Optional<Scope> scope() {
-        if (!lotOrUnit.isBlank()) {
-            return recalling.named(lotOrUnit);
-        }
         if (batch.isEmpty()) {
             return product.isEmpty() ? Optional.empty() : Optional.of(new Scope.OfProduct(product));
         }
@@ -120,8 +123,10 @@ public class RecallsPage {
         if (known == null) {
             return List.of();
         }
+        long lots = scopes().stream().filter(Scope.OfLot.class::isInstance).count();
         List<ReachLines.Line> lines = new ArrayList<>();
         lines.add(new ReachLines.Line(shell.say("recalls.reach.items"), known.items()));
+        lines.add(new ReachLines.Line(shell.say("recalls.reach.lots"), lots > 1 ? lots : 0));
         lines.add(new ReachLines.Line(shell.say("recalls.reach.sold"), known.soldItems()));
         new TreeMap<>(known.sold())
                 .forEach((region, items) -> lines.add(new ReachLines.Line("– " + place(region), items)));

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.movement.ReturnGoods;
 import com.jitrace.app.goods.movement.SellGoods;
 import com.jitrace.app.goods.movement.ShipGoods;
 import com.jitrace.app.goods.movement.UnpackGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -153,10 +154,17 @@ public class MovementsResource {
     @Path("corrections")
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = CorrectionAnswer.class, responseCode = "202")
     public Response correct(CorrectionRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(
-                movements.record(new CorrectRecord(request.submission(), request.where())), Optional.empty(), language);
+        Recorded outcome = movements.record(new CorrectRecord(request.submission(), request.where()));
+        if (outcome instanceof Recorded.Waiting waiting) {
+            List<String> leftOut =
+                    waiting.leftOut().stream().map(NamedGoods::toString).toList();
+            return Answers.accepted(
+                    new CorrectionAnswer(waiting.outboxIds(), waiting.items(), leftOut),
+                    waiting.outboxIds().getFirst());
+        }
+        return answers.of(outcome, Optional.empty(), language);
     }
 
     private Response packed(Recorded outcome, MovementRequest request, AnswerLanguage language) {

@@ -75,7 +75,7 @@ public record SpecificationRequest(
     }
 
     private static BigDecimal decimal(String text) {
-        return NominalValue.Number.decimal(text)
+        return NominalValue.Number.decimal(text.replaceFirst("^\\+(?=[0-9])", ""))
                 .orElseThrow(() -> Requests.refuse(
                         "DECIMAL", "A decimal is written like -0.05, with up to 15 digits on each side: " + text));
     }

@@ -121,7 +121,7 @@ public class RecallsResource {
             summary = "See what a recall would reach",
             description = "Writes nothing.")
     public RecallEffect simulate(RecallGoods request) {
-        return recalling.simulate(scope(request)).map(RecallEffect::of).orElseThrow(Requests::notFound);
+        return recalling.simulate(scopes(request)).map(RecallEffect::of).orElseThrow(Requests::notFound);
     }
 
     @POST
@@ -129,7 +129,7 @@ public class RecallsResource {
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response recall(RecallRequest request) {
         RecallNotice notice = request.notice(request.translations().orElse(List.of()));
-        return answer(recalling.ask(scope(request), notice));
+        return answer(recalling.ask(scopes(request), notice));
     }
 
     @POST
@@ -157,7 +157,9 @@ public class RecallsResource {
             description = "Lifts it for exactly these goods.")
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response lift(RecallGoods request) {
-        return answer(recalling.askToLift(scope(request)));
+        List<Scope> scopes = scopes(request);
+        return answer(
+                recalling.askToLift(request.lot().or(request::unit).isPresent() ? recalling.toLift(scopes) : scopes));
     }
 
     private static Response answer(Recalling.Asking asking) {
@@ -170,11 +172,14 @@ public class RecallsResource {
         };
     }
 
-    private Scope scope(RecallGoodsFields goods) {
-        Optional<String> named = goods.lot().or(goods::unit);
-        if (named.isPresent()) {
-            return recalling.named(named.get()).orElseThrow(Requests::notFound);
-        }
+    private List<Scope> scopes(RecallGoodsFields goods) {
+        return goods.lot()
+                .or(goods::unit)
+                .map(name -> recalling.named(name, goods.product()))
+                .orElseGet(() -> List.of(scope(goods)));
+    }
+
+    private static Scope scope(RecallGoodsFields goods) {
         try {
             if (goods.batch().isEmpty()) {
                 return new Scope.OfProduct(Requests.text(goods.product(), "product"));

@@ -1,0 +1,144 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.table.Table;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Spelling;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+
+/**
+ * Turns the product export of Shopify or WooCommerce into a catalogue. These have headers of their own, descriptions in HTML, and rows without a
+ * barcode for parents and pictures. Shopify writes a product's title and description only in the row of its first variant.
+ */
+final class ShopExport {
+    private static final Set<String> HANDLES = Set.of("handle", "urlhandle");
+    private static final String WOOCOMMERCE_BARCODE = "gtinupceanorisbn";
+    private static final Set<String> BARCODES = Set.of("variantbarcode", "barcode", WOOCOMMERCE_BARCODE);
+    private static final Set<String> NAMES = Set.of("title", "name");
+    private static final Set<String> DESCRIPTIONS = Set.of("bodyhtml", "description");
+    private static final List<String> OPTIONS = List.of("option1value", "option2value", "option3value");
+    private static final String BLOCKS = "p, div, li, tr, br, h1, h2, h3, h4, h5, h6";
+    private static final Pattern TAG =
+            Pattern.compile("</(p|div|li|b|strong|em|span|h[1-6])>|<br ?/?>", Pattern.CASE_INSENSITIVE);
+
+    private final Table table;
+    private final int handle;
+    private final int barcode;
+    private final int name;
+    private final int description;
+    private final List<Integer> options;
+    private final Map<String, String> plainTexts = new HashMap<>();
+
+    private ShopExport(Table table) {
+        this.table = table;
+        handle = column(table, HANDLES);
+        barcode = column(table, BARCODES);
+        name = column(table, NAMES);
+        description = column(table, DESCRIPTIONS);
+        options = OPTIONS.stream().map(option -> column(table, Set.of(option))).toList();
+    }
+
+    /** Any other table stays as it is. */
+    static Table asCatalogue(Table table) {
+        ShopExport export = new ShopExport(table);
+        boolean known = export.handle >= 0 || column(table, Set.of(WOOCOMMERCE_BARCODE)) >= 0;
+        return known && export.barcode >= 0 && export.name >= 0 && table.hasValues(export.barcode)
+                ? export.catalogue()
+                : table;
+    }
+
+    static boolean isHeader(String text) {
+        return HANDLES.contains(Spelling.fold(text)) || BARCODES.contains(Spelling.fold(text));
+    }
+
+    static boolean hasTags(String text) {
+        return TAG.matcher(text).find();
+    }
+
+    private static int column(Table table, Set<String> names) {
+        return IntStream.range(0, table.header().size())
+                .filter(column -> names.contains(Spelling.fold(table.header().get(column))))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private Table catalogue() {
+        Map<String, List<List<String>>> products =
+                table.rows().stream().collect(Collectors.groupingBy(row -> Table.cell(row, handle)));
+        List<List<String>> rows = new ArrayList<>();
+        List<Integer> lines = new ArrayList<>();
+        for (int number = 1; number <= table.rows().size(); number++) {
+            List<String> row = table.rows().get(number - 1);
+            if (row.size() != table.header().size()) {
+                rows.add(row); // the check names it
+                lines.add(table.line(number));
+            } else if (!row.get(barcode).isEmpty()) {
+                String product = Table.cell(row, handle);
+                rows.add(variant(row, product.isEmpty() ? List.of(row) : products.getOrDefault(product, List.of(row))));
+                lines.add(table.line(number));
+            }
+        }
+        Table read = new Table(header(), rows, lines, table.notes()).with(Sentence.of("table.shop"));
+        int leftOut = table.rows().size() - rows.size();
+        return leftOut == 0 ? read : read.with(Sentence.of("table.shop-left-out", leftOut));
+    }
+
+    private List<String> header() {
+        List<String> header = new ArrayList<>(table.header());
+        header.set(barcode, "gtin");
+        header.set(name, "name");
+        if (description >= 0) {
+            header.set(description, "description");
+        }
+        return header;
+    }
+
+    /** @param product all rows of the row's product */
+    private List<String> variant(List<String> row, List<List<String>> product) {
+        List<String> cells = new ArrayList<>(row);
+        boolean several = product.stream()
+                        .filter(other -> !optionsOf(other).isEmpty())
+                        .limit(2)
+                        .count()
+                > 1;
+        String title = ownOrFirst(row, product, name);
+        cells.set(name, several && !optionsOf(row).isEmpty() ? title + ", " + optionsOf(row) : title);
+        if (description >= 0) {
+            cells.set(
+                    description,
+                    plainTexts.computeIfAbsent(ownOrFirst(row, product, description), ShopExport::plainText));
+        }
+        return cells;
+    }
+
+    private static String ownOrFirst(List<String> row, List<List<String>> product, int column) {
+        return row.get(column).isEmpty() ? Table.cell(product.getFirst(), column) : row.get(column);
+    }
+
+    private String optionsOf(List<String> row) {
+        return options.stream()
+                .map(column -> Table.cell(row, column))
+                .filter(value -> !value.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** One line for each paragraph. WooCommerce writes a line break as a backslash and n. */
+    private static String plainText(String html) {
+        Element body = Jsoup.parseBodyFragment(html.replace("\\n", "\n")).body();
+        body.select(BLOCKS).forEach(block -> block.prependText("\n").appendText("\n"));
+        body.select("td, th").forEach(cell -> cell.appendText(" "));
+        return body.wholeText()
+                .lines()
+                .map(line -> line.replaceAll("\\h+", " ").strip())
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,47 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.text.Sentence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Notes serial numbers that a file gives to more than one part. They are no faults, because makers begin anew each year or lot. */
+final class RepeatedSerials {
+    private static final int NOTES_MAX = 5;
+
+    private RepeatedSerials() {}
+
+    /** @param rows of parts that have no record yet */
+    static List<Sentence> notes(Session session, String product, Table table, List<CheckingFile.Good> rows) {
+        List<CheckingFile.Good> numbered =
+                rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
+        Set<String> used = new Parts(session)
+                .usedSerials(
+                        product,
+                        numbered.stream().map(row -> row.record().serial()).toList());
+        Map<String, Integer> firstLines = new HashMap<>();
+        List<Sentence> notes = new ArrayList<>();
+        for (CheckingFile.Good row : numbered) {
+            String serial = row.record().serial();
+            int line = table.line(row.row());
+            Integer first = firstLines.putIfAbsent(serial, line);
+            if (first != null) {
+                notes.add(Sentence.of("table.serial-twice", line, serial, first));
+            } else if (used.contains(serial)) {
+                notes.add(Sentence.of("table.serial-used", line, serial));
+            }
+        }
+        return notes.size() <= NOTES_MAX
+                ? notes
+                : Stream.concat(
+                                notes.stream().limit(NOTES_MAX),
+                                Stream.of(Sentence.of("table.serial-more", notes.size() - NOTES_MAX)))
+                        .toList();
+    }
+}

@@ -1,0 +1,68 @@
+package com.jitrace.app.goods.movement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A correction is recorded only for the goods that it takes back. */
+class CorrectionPlannerTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final TestChannel wine = TestChannel.of("Corrected wine");
+
+    @Test
+    void itemsThatWereReceivedAreNamedAndStay() {
+        long shipment = ship(wine.items(0, 5));
+        wine.receive(wine.items(2, 3));
+
+        Recorded.Waiting partly = (Recorded.Waiting) record(new CorrectRecord(shipment, Optional.empty()));
+
+        assertThat(partly.items()).isEqualTo(4);
+        assertThat(partly.leftOut()).containsExactly(NamedGoods.items(wine.ref(), 2, 3));
+        assertThat(acts(0)).containsExactly("release", "ship", "correct");
+        assertThat(acts(2)).containsExactly("release", "ship", "receive");
+        assertThat(record(new CorrectRecord(shipment, Optional.empty())).toString())
+                .as("a second time")
+                .contains("capture.moved-on");
+    }
+
+    @Test
+    void aCaseIsTakenBackUntilItIsReceived() {
+        record(new PackGoods(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()));
+        assertThat(((Recorded.Waiting) record(new CorrectRecord(ship(wine.items(0, 5)), Optional.empty()))).items())
+                .isEqualTo(6);
+
+        long shipment = ship(wine.items(0, 5));
+        wine.receive(wine.items(0, 5));
+
+        assertThat(record(new CorrectRecord(shipment, Optional.empty())).toString())
+                .contains("capture.moved-on");
+    }
+
+    private long ship(Selection goods) {
+        return ((Recorded.Waiting) record(new ShipGoods(goods, wine.shop().party(wine.brand()), Optional.empty())))
+                .outboxIds()
+                .getFirst();
+    }
+
+    private Recorded record(MovementCommand command) {
+        Recorded recorded =
+                wine.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(command));
+        APPLICATION.settle();
+        return recorded;
+    }
+
+    private List<String> acts(int index) {
+        return APPLICATION.the(Verifying.class).verify(wine.code(index)).journey().stream()
+                .map(step -> step.event().act())
+                .toList();
+    }
+}

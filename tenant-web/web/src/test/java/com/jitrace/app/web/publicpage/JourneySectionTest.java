@@ -1,0 +1,27 @@
+package com.jitrace.app.web.publicpage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class JourneySectionTest {
+    @Test
+    void aShipmentAwaitsItsReceiverUntilItIsReceivedOrTakenBack() {
+        assertThat(remarkOnFirst("ship")).contains("journey.one-sided");
+        assertThat(remarkOnFirst("ship", "receive")).isEmpty();
+        assertThat(remarkOnFirst("ship", "correct", "ship", "receive")).contains("journey.taken-back");
+    }
+
+    private static Optional<String> remarkOnFirst(String... acts) {
+        List<Verdict.Step> steps = Stream.of(acts)
+                .map(act -> new Verdict.Step(
+                        new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 0, act, "a".repeat(32), ""), "", true))
+                .toList();
+        return JourneySection.remark(steps, 0);
+    }
+}
