@@ -1,13 +1,9 @@
 package com.jitrace.acceptance.browser;
 
 import com.google.zxing.BarcodeFormat;
-import com.google.zxing.ChecksumException;
 import com.google.zxing.EncodeHintType;
-import com.google.zxing.FormatException;
 import com.google.zxing.WriterException;
 import com.google.zxing.common.BitMatrix;
-import com.google.zxing.datamatrix.DataMatrixWriter;
-import com.google.zxing.datamatrix.decoder.Decoder;
 import com.google.zxing.oned.Code128Writer;
 import com.google.zxing.qrcode.QRCodeWriter;
 import java.io.BufferedOutputStream;
@@ -75,26 +71,7 @@ final class FakeCamera {
 
         /** A code as on a carton: GS1 element strings in a Data Matrix symbol. */
         static Symbol gs1DataMatrix(String elements) {
-            return new Symbol(dataMatrix(elements, HEIGHT / 2));
-        }
-
-        /** ZXing garbles the end of some texts that just fill a GS1 Data Matrix symbol: of some lengths, every fifth. */
-        static boolean canBeDrawn(String sent) {
-            if (!sent.startsWith("]d2")) {
-                return true;
-            }
-            String elements = sent.substring(3).replaceFirst("^\035", "");
-            try {
-                return new Decoder().decode(dataMatrix(elements, 0)).getText().equals("\035" + elements);
-            } catch (FormatException | ChecksumException garbled) {
-                return false;
-            }
-        }
-
-        private static BitMatrix dataMatrix(String elements, int pixels) {
-            Map<EncodeHintType, Object> gs1 =
-                    Map.of(EncodeHintType.GS1_FORMAT, true, EncodeHintType.DATA_MATRIX_COMPACT, true);
-            return new DataMatrixWriter().encode(elements, BarcodeFormat.DATA_MATRIX, pixels, pixels, gs1);
+            return new Symbol(Gs1DataMatrix.of(elements, HEIGHT / 2));
         }
     }
 

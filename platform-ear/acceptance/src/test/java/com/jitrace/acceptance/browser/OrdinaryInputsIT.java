@@ -172,10 +172,8 @@ class OrdinaryInputsIT {
         for (int index = 100; symbols.size() < someForms("", "0").size(); index++) {
             String[] row = codes.get(index);
             String form = someForms(row[2], row[1]).get(symbols.size());
-            if (FakeCamera.Symbol.canBeDrawn(form)) {
-                symbols.add(FakeCamera.Symbol.scannedAs(form));
-                unseen.put(row[2].substring(0, 5) + "/" + index, form);
-            }
+            symbols.add(FakeCamera.Symbol.scannedAs(form));
+            unseen.put(row[2].substring(0, 5) + "/" + index, form);
         }
         // the bar codes of a carrier and of a lot must make no scan
         symbols.add(FakeCamera.Symbol.scannedAs("]C012345678901234567890"));

@@ -122,7 +122,11 @@ class QualityIT {
                 .isTrue();
         JsonArray all = manufacturer.get(NOTICES).getAsJsonArray();
         assertThat(all).hasSize(1);
-        assertThat(manufacturer.get("/api/v1/notices").toString()).contains("quality.told");
+        assertThat(Deadline.await(
+                        TOLD_WITHIN,
+                        () -> manufacturer.get("/api/v1/notices").toString().contains("quality.told")))
+                .as("its people are notified")
+                .isTrue();
         JsonObject told = all.get(0).getAsJsonObject();
         assertThat(told.get("state").getAsString()).isEqualTo("OPEN");
         assertThat(told.get("by").getAsString()).isEmpty();
