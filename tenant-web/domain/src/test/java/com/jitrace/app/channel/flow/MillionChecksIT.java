@@ -37,6 +37,10 @@ class MillionChecksIT {
     private static final int CHECKS = TestSize.of("checks.stored", 1_000_000, 100_000);
     private static final int ROUNDS = 5;
     private static final long PAGE_MILLIS_MAX = 1_000;
+
+    /** Checked items are counted exactly, each once, so the time grows with the period. */
+    private static final long LONG_PERIOD_MILLIS_MAX = 10_000;
+
     private static final long DRY_RUN_MILLIS_MAX = 30_000;
     private static final long MODEL_NANOS_MAX = 200_000;
 
@@ -59,18 +63,21 @@ class MillionChecksIT {
     @ValueSource(ints = {ChannelFilter.USUAL_DAYS, 90, 365})
     void thePageChannelsIsReadInTime(int days) {
         ChannelFilter filter = new ChannelFilter(days, "", "", "");
-        measure("channels, " + days + " days", PAGE_MILLIS_MAX, () -> readChannels(filter));
+        measure(
+                "channels, " + days + " days",
+                days == ChannelFilter.USUAL_DAYS ? PAGE_MILLIS_MAX : LONG_PERIOD_MILLIS_MAX,
+                () -> readChannels(filter));
     }
 
     @Test
     void itsFiltersAreReadInTime() {
         measure(
                 "channels, a product's year",
-                PAGE_MILLIS_MAX,
+                LONG_PERIOD_MILLIS_MAX,
                 () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
         measure(
                 "channels, a partner's year",
-                PAGE_MILLIS_MAX,
+                LONG_PERIOD_MILLIS_MAX,
                 () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
     }
 

@@ -43,18 +43,17 @@ record YearOfChecks(Session session, int checks, long today) {
                         idOf("n"),
                         numbers(PARTNERS))
                 .execute(session);
-        Sql.of("CREATE TEMPORARY TABLE made ?", madeChecks()).execute(session);
+        Sql made = Sql.of("(?) made", madeChecks());
         Sql.of("""
                 INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims)
-                SELECT '7F3KQ', item, epoch_day, stage, place, guessed, COUNT(*), 0, 0 FROM made GROUP BY item, epoch_day, stage, place, guessed""").execute(session);
+                SELECT '7F3KQ', item, epoch_day, stage, place, guessed, COUNT(*), 0, 0 FROM ? GROUP BY item, epoch_day, stage, place, guessed""", made).execute(session);
         Sql.of("""
                 INSERT INTO check_day (epoch_day, product_id, place, checks, guessed)
-                SELECT epoch_day, ?, place, COUNT(*), SUM(guessed) FROM made GROUP BY epoch_day, product, place""", idOf("product")).execute(session);
+                SELECT epoch_day, ?, place, COUNT(*), SUM(guessed) FROM ? GROUP BY epoch_day, product, place""", idOf("product"), made).execute(session);
         Sql.of("""
                 INSERT INTO item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day)
                 SELECT '7F3KQ', item, ?, place, guessed, IF(place = MIN(origin), 'NONE', 'OUTSIDE'), ?, CONCAT('L', MIN(lot)), MIN(origin), MIN(epoch_day)
-                FROM made WHERE stage = 'released' AND place <> '' GROUP BY item, place, guessed""", idOf("MIN(holder)"), idOf("MIN(product)")).execute(session);
-        Sql.of("DROP TEMPORARY TABLE made").execute(session);
+                FROM ? WHERE stage = 'released' AND place <> '' GROUP BY item, place, guessed""", idOf("MIN(holder)"), idOf("MIN(product)"), made).execute(session);
         Sql.of("""
                 INSERT INTO alert (kind, subject, strength, partner, product_id, lot, ref, item_index, items, times, places, reasons, opened_at, changed_at)
                 SELECT 'COPY', CONCAT('7F3KQ/', n), n % 3, ?, ?, '', '7F3KQ', n, 1, 5 + n % 40, 'CN-GD CN-SC', '', n, n FROM ?""", idOf("n % " + PARTNERS), idOf("n % " + PRODUCTS), numbers(ALERTS))
