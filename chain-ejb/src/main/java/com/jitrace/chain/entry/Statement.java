@@ -47,6 +47,8 @@ public sealed interface Statement permits Governed, Declaration, Event, Recallin
                 Map.entry(Lot.TYPE, Lot::read),
                 Map.entry(Authorise.TYPE, Authorise::read),
                 Map.entry(Revoke.TYPE, Revoke::read),
+                Map.entry(Admit.TYPE, Admit::read),
+                Map.entry(AssignLot.TYPE, AssignLot::read),
                 Map.entry(Issue.TYPE, Issue::read),
                 Map.entry(Release.TYPE, Release::read),
                 Map.entry(Ship.TYPE, Ship::read),

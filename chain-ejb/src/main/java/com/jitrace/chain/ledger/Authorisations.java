@@ -33,13 +33,8 @@ final class Authorisations {
                 above.size() < Limits.AUTHORISATION_DEPTH_MAX,
                 Reason.FIELD,
                 () -> "deeper than " + Limits.AUTHORISATION_DEPTH_MAX);
-        if (above.isEmpty()) {
-            unless(
-                    at.known("party." + at.author()).text("kind").equals("brand"),
-                    Reason.NOT_AUTHORISED,
-                    () -> "only a brand authorises without a parent");
-        } else {
-            inForce(at, above, Act.AUTHORISE);
+        mayAuthorise(at, grant.parent());
+        if (!above.isEmpty()) {
             within(grant, above.get(0));
         }
         String brand =
@@ -51,6 +46,18 @@ final class Authorisations {
                     () -> "product " + product + " is not the brand's");
         }
         at.state().put(key(grant.auth()), value(at, grant));
+    }
+
+    /** Refuses unless the author is a brand, or names an authorisation of its own that lets it authorise others. */
+    static void mayAuthorise(Context at, Optional<String> auth) {
+        if (auth.isPresent()) {
+            inForce(at, above(at, auth.get()), Act.AUTHORISE);
+        } else {
+            unless(
+                    at.known("party." + at.author()).text("kind").equals("brand"),
+                    Reason.NOT_AUTHORISED,
+                    () -> "only a brand authorises without a parent");
+        }
     }
 
     private static CanonicalJson value(Context at, Authorise grant) {
@@ -89,7 +96,10 @@ final class Authorisations {
     static void revoke(Context at, Revoke revoke) {
         String key = key(revoke.auth());
         CanonicalJson auth = at.known(key);
-        at.onlyBrand(auth.text("by"), key);
+        List<CanonicalJson> chain = above(at, revoke.auth());
+        if (!auth.text("by").equals(at.author())) {
+            at.onlyBrand(chain.get(chain.size() - 1).text("by"), key);
+        }
         unless(auth.get("revoked").isEmpty(), Reason.STATE, () -> key + " is revoked already");
         at.state().put(key, auth.with("revoked", at.time()));
     }

@@ -37,6 +37,14 @@ record Custody(Optional<String> custodian, Optional<String> addressee, boolean r
         return holding;
     }
 
+    /** Refuses unless the item is released and in this party's custody; it may be under way. */
+    static Custody heldBy(Context at, Item item, String party) {
+        released(item);
+        Custody holding = of(at, item);
+        unless(holding.by(party), Reason.CUSTODY, () -> "party " + party + " does not hold the items");
+        return holding;
+    }
+
     static void released(Item item) {
         status(item, Item.RELEASED);
     }

@@ -3,6 +3,7 @@ package com.jitrace.chain.ledger;
 import static com.jitrace.chain.ledger.RuleViolation.unless;
 
 import com.jitrace.chain.checkpoint.Genesis;
+import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Governed;
 import com.jitrace.chain.entry.Json;
@@ -20,7 +21,7 @@ import com.jitrace.chain.signing.PublicKey;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Statements that the operators must approve: parties, keys, licences and the operators themselves. */
+/** Parties, keys, licences and the operators themselves. The operators approve all of it but the partners that brands admit. */
 final class Governance {
     static final String OPERATORS = "operators";
     static final String VALIDATORS = "validators";
@@ -80,6 +81,20 @@ final class Governance {
                         "party." + party.party(),
                         party.prefixes().isEmpty() ? value : value.with("prefixes", party.prefixes()));
         at.state().put(key(party.party(), party.key()), keyValue(party.pub(), at.time()));
+    }
+
+    static void admit(Context at, Admit admit) {
+        at.fresh("party." + admit.party());
+        validKey(admit.pub());
+        Authorisations.mayAuthorise(at, admit.auth());
+        at.state()
+                .put(
+                        "party." + admit.party(),
+                        CanonicalJson.EMPTY
+                                .with("by", at.author())
+                                .with("kind", "partner")
+                                .with("nameCommit", admit.nameCommit()));
+        at.state().put(key(admit.party(), admit.key()), keyValue(admit.pub(), at.time()));
     }
 
     /** Replaces name and prefixes of a party; its kind and its keys stay. */

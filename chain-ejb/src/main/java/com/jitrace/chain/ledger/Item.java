@@ -64,6 +64,10 @@ record Item(CanonicalJson fields) {
         return new Item(fields.with("s", RELEASED).with("c", custodian).withText("lot", lot));
     }
 
+    Item inLot(String lot) {
+        return new Item(fields.with("lot", lot));
+    }
+
     Item shippedTo(String addressee) {
         return new Item(fields.with("to", addressee));
     }

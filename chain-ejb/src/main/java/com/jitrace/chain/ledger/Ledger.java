@@ -5,6 +5,7 @@ import static com.jitrace.chain.ledger.RuleViolation.unless;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.Building;
@@ -224,6 +225,7 @@ public final class Ledger {
             case Lot lot -> Catalogue.open(at, lot);
             case Authorise grant -> Authorisations.grant(at, grant);
             case Revoke revoke -> Authorisations.revoke(at, revoke);
+            case Admit admit -> Governance.admit(at, admit);
             case KeyVeto veto -> Governance.vetoKey(at, veto);
         }
     }

@@ -2,6 +2,7 @@ package com.jitrace.chain.ledger;
 
 import static com.jitrace.chain.ledger.RuleViolation.unless;
 
+import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -55,8 +56,14 @@ final class Movements {
             lotOf(at, release.lot(), products);
         } else if (movement instanceof Commission commission) {
             lotOf(at, commission.lot(), products);
+        } else if (movement instanceof AssignLot assignment) {
+            lotOf(at, Optional.of(assignment.lot()), products);
         } else if (movement instanceof Correct correct) {
             Corrections.named(at, correct);
+        }
+        if (movement instanceof AssignLot
+                || (movement instanceof Ship ship && ship.from().isPresent())) {
+            unless(movement.details().auth().isEmpty(), Reason.NOT_AUTHORISED, () -> "only the brand may do this");
         }
         Authorisations.allow(at, movement, products);
         if (movement instanceof Correct correct) {
@@ -79,6 +86,8 @@ final class Movements {
             return item;
         } else if (movement instanceof Correct correct) {
             return Corrections.corrected(at, correct, item);
+        } else if (movement instanceof AssignLot assignment) {
+            return inLot(at, assignment.lot(), item);
         }
         at.footprint().found(item.fields());
         if (movement instanceof Release release) {
@@ -86,7 +95,9 @@ final class Movements {
         } else if (movement instanceof Commission commission) {
             return released(at, commission.lot(), item);
         } else if (movement instanceof Ship ship) {
-            return Custody.held(at, item).takenOut(item).shippedTo(ship.to());
+            Custody custody =
+                    ship.from().map(from -> Custody.heldBy(at, item, from)).orElseGet(() -> Custody.held(at, item));
+            return custody.takenOut(item).shippedTo(ship.to());
         } else if (movement instanceof Receive) {
             return received(at, item);
         } else if (movement instanceof Sell sell) {
@@ -105,6 +116,13 @@ final class Movements {
     private static Item released(Context at, Optional<String> lot, Item item) {
         Custody.status(item, Item.ISSUED);
         return item.released(at.author(), lot);
+    }
+
+    /** An item cannot leave a recalled lot, because that would lift its recall unseen. */
+    private static Item inLot(Context at, String lot, Item item) {
+        unless(!item.status().equals(Item.ISSUED), Reason.STATE, () -> "an item is issued, not released");
+        item.lot().ifPresent(before -> notRecalled(at, "lot." + before));
+        return item.inLot(lot);
     }
 
     /** A packed item cannot be received alone; its unit is received. */
@@ -150,7 +168,7 @@ final class Movements {
         }
         at.footprint().found(unit.fields());
         if (movement instanceof Ship ship) {
-            unit.held(at);
+            ship.from().ifPresentOrElse(unit::heldBy, () -> unit.held(at));
             return unit.shippedTo(ship.to());
         } else if (movement instanceof Receive) {
             unit.outermost();

@@ -40,7 +40,7 @@ final class Parts {
         unless(!itself, Reason.FIELD, () -> "an item among its own parts");
         Authorisations.allowForeign(at, building, products);
         String name = building.item().toString();
-        Items.change(at, parent, item -> workedOn(at, item));
+        Items.change(at, parent, item -> workedOn(at, building, item));
         if (building instanceof Assemble) {
             Items.change(
                     at, parts, item -> Custody.held(at, item).takenOut(item).consumedBy(name));
@@ -51,8 +51,12 @@ final class Parts {
         }
     }
 
-    /** Refuses unless the item is in the author's custody and not packed. */
-    private static Item workedOn(Context at, Item item) {
+    /** Refuses unless the item is in the author's custody and not packed. A sold item is repaired by its brand. */
+    private static Item workedOn(Context at, Building building, Item item) {
+        if (item.status().equals(Item.SOLD) || item.status().equals(Item.OWNED)) {
+            at.onlyBrand(at.known("batch." + building.item().batch()).text("brand"), "the repair of a sold item");
+            return item;
+        }
         Custody.held(at, item);
         Custody.loose(item);
         return item;

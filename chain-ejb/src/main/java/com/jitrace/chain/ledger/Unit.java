@@ -86,6 +86,12 @@ record Unit(String id, CanonicalJson fields) {
         unless(addressee().isEmpty(), Reason.STATE, () -> "unit " + id + " is under way");
     }
 
+    /** Refuses unless the unit is in this party's custody and in no other unit; it may be under way. */
+    void heldBy(String party) {
+        outermost();
+        unless(custodian().equals(party), Reason.CUSTODY, () -> "party " + party + " does not hold unit " + id);
+    }
+
     void outermost() {
         unless(inside().isEmpty(), Reason.STATE, () -> "unit " + id + " is inside another");
     }

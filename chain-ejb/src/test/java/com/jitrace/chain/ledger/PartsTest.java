@@ -141,12 +141,10 @@ class PartsTest {
     }
 
     @Test
-    void anItemIsNotBuiltIntoItselfNorIntoOneThatIsPackedOrSold() {
+    void anItemIsNotBuiltIntoItselfNorIntoOneThatIsPacked() {
         assertThat(world.refused("brand", new Assemble(CAR, parts(49, 51), NONE)))
                 .isEqualTo(Reason.FIELD);
         world.allowed("brand", new Pack(id("case"), Contents.of((Goods.Loose) items(50, 60)), NONE));
-        assertThat(world.refused("brand", new Assemble(CAR, parts(0, 0), NONE))).isEqualTo(Reason.STATE);
-        world.allowed("brand", new Sell(items(50, 50), NONE.withPlace(Place.of("FR-IDF"))));
         assertThat(world.refused("brand", new Assemble(CAR, parts(0, 0), NONE))).isEqualTo(Reason.STATE);
         world.allowed("brand", new Assemble(new ItemName(REF, 70), parts(55, 55), NONE));
         assertThat(world.item(55).text("u")).isEqualTo("7F3KQ/70");

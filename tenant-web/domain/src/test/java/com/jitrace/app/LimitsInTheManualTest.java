@@ -36,6 +36,9 @@ class LimitsInTheManualTest {
                 "docs/cases.md; | reports closed at once | {consumer.report.HandlingReports.CLOSED_REPORTS_MAX} |",
                 "docs/cases.md; {channel.evidence.EvidenceChoice.REPORTS_MAX} reports, {channel.evidence.MakingEvidence.PROOFS_MAX} proofs",
                 "docs/supply-chain.md; | cases in one step off the line | {goods.packing.PackingIntoCases.CASES_MAX} |",
+                "docs/trade.md; | {governance.PartnerRequests.PARTNERS_MAX} | | partners in a file | {governance.tier.AdmittingByFile.ROWS_MAX} |",
+                "docs/trade.md; | {organisation.site.ManagingSites.SITES_MAX} | | sites in a file | {organisation.site.ManagingSites.FILE_ROWS_MAX} |",
+                "docs/trade.md; | lots in a file | {goods.lot.DatingLots.ROWS_MAX} |",
                 "docs/inputs.md; | movements | {goods.fileimport.ImportFile.ROWS_MAX} | {goods.fileimport.ImportFile.COLUMNS_MAX} |"
             })
     void aLimitIsTheConstantOfTheCode(String page, String text) throws Exception {

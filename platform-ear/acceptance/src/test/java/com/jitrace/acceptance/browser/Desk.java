@@ -18,6 +18,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -129,7 +130,14 @@ final class Desk implements AutoCloseable {
         Locator tab = page.getByTestId("tab-" + name);
         page.waitForLoadState();
         if (tab.count() == 0) {
-            click(page.locator("[data-pages~=" + name + "]"));
+            Locator section = page.locator("[data-pages~=" + name + "]");
+            if (section.count() == 0) {
+                // a brand without parts has no menu entries for them, only a link to the first of their pages
+                open("products").click("to-parts");
+                page.navigate(URI.create(page.url()).resolve(name + ".xhtml").toString());
+                return this;
+            }
+            click(section);
             if (page.url().endsWith("/" + name + ".xhtml")) {
                 return this;
             }

@@ -53,7 +53,10 @@ class EveryPageIT {
                     "to-mail",
                     "to-leaving",
                     "quality-notice",
-                    "to-revoke")
+                    "to-revoke",
+                    "to-withdraw",
+                    "to-zone",
+                    "add")
             .map(id -> "a[data-testid=" + id + "]")
             .collect(Collectors.joining(","));
 

@@ -63,6 +63,9 @@ record OpenedThings(SharedSite site) {
                             .get("id")
                             .getAsString());
         }
+        if (role.equals("distributor")) {
+            addresses.add("/console/sell.xhtml");
+        }
         return addresses;
     }
 

@@ -14,6 +14,8 @@ final class Probes {
     record Probe(String method, String row, String path, String type, String body, Kind kind) {}
 
     private static final String CASES = "numbered from 1 in each brand's own database: see CasesIT";
+    private static final String SITES = "sites and their staff: see SitesIT";
+    private static final String TIERS = "partners below a brand or a distributor: see TiersIT";
     private static final String JSON = "application/json";
     private static final String PLACE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"";
 
@@ -30,6 +32,18 @@ final class Probes {
                     "names a new partner, or one by the reference that it gave away itself"),
             Map.entry("/api/v1/alerts/{id}", "numbered from 1 in each brand's own database"),
             Map.entry("/api/v1/thresholds", "names nothing"),
+            Map.entry("/api/v1/sites", SITES),
+            Map.entry("/api/v1/sites/imports", SITES),
+            Map.entry("/api/v1/sites/{id}", SITES),
+            Map.entry("/api/v1/sites/staff", SITES),
+            Map.entry("/api/v1/till/sales", SITES),
+            Map.entry("/api/v1/till/returns", SITES),
+            Map.entry("/api/v1/tiers", TIERS),
+            Map.entry("/api/v1/tiers/imports", TIERS),
+            Map.entry("/api/v1/tiers/{party}/links", TIERS),
+            Map.entry("/api/v1/tiers/{party}/endings", TIERS),
+            Map.entry("/api/v1/lots", "lots are found in the brand's own database: see LotsIT"),
+            Map.entry("/api/v1/lots/imports", "lots are found in the brand's own database: see LotsIT"),
             Map.entry("/api/v1/thresholds/dry-runs", "names nothing"),
             Map.entry("/api/v1/pictures", "takes a picture in"),
             Map.entry("/api/v1/media", "takes a file in"),
@@ -69,6 +83,7 @@ final class Probes {
     static final List<Probe> ALL = List.of(
             get("/api/v1/products/{id}", Kind.PRODUCT),
             get("/api/v1/products/{id}/versions", Kind.PRODUCT),
+            new Probe("DELETE", "/api/v1/products/{id}", "/api/v1/products/ID", JSON, "", Kind.PRODUCT),
             post("/api/v1/products", "{\"gtin\":\"OWN-NUMBER\",\"name\":\"x\",\"pictures\":[\"ID\"]}", Kind.PICTURE),
             post(
                     "/api/v1/products",
@@ -174,6 +189,8 @@ final class Probes {
             post("/api/v1/sales", "{\"codes\":[\"ID\"]" + PLACE + "}", Kind.CODE),
             post("/api/v1/sales", "{\"batch\":\"ID\",\"first\":0,\"last\":0" + PLACE + "}", Kind.BATCH),
             post("/api/v1/returns", "{\"codes\":[\"ID\"]" + PLACE + "}", Kind.CODE),
+            post("/api/v1/transfers", "{\"codes\":[\"ID\"]" + PLACE + "}", Kind.CODE),
+            post("/api/v1/lots/assignments", "{\"codes\":[\"ID\"],\"lot\":\"L\"}", Kind.CODE),
             post("/api/v1/packings", "{\"codes\":[\"ID\"]}", Kind.CODE),
             post("/api/v1/recalls", "{\"product\":\"ID\",\"reason\":\"r\",\"remedy\":\"m\"}", Kind.PRODUCT),
             post("/api/v1/recalls", "{\"batch\":\"ID\",\"reason\":\"r\",\"remedy\":\"m\"}", Kind.BATCH),

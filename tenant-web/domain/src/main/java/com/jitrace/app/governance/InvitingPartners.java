@@ -1,13 +1,9 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.Invitations;
-import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -59,75 +55,36 @@ public class InvitingPartners {
         }
     }
 
-    private static final int REQUESTS_MAX = 500;
-
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
-    private final Invitations invitations;
-    private final Applying applying;
+    private final PartnerRequests requests;
 
     @Inject
-    InvitingPartners(UnitOfWork unitOfWork, Organisations organisations, Invitations invitations, Applying applying) {
+    InvitingPartners(UnitOfWork unitOfWork, PartnerRequests requests) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
-        this.invitations = invitations;
-        this.applying = applying;
+        this.requests = requests;
     }
 
     /** Creates a new organisation. With the returned link its first account can be opened, which can then invite others. */
     public Outcome inviteNew(String name, String login, Trade trade) {
-        SignedIn admin = unitOfWork.user();
-        if (!BrandRequest.isName(name)) {
-            return new NotInvited("apply.name-bad");
+        OrganisationId brand = unitOfWork.user().organisation();
+        Optional<String> fault = requests.againstName(brand, name).or(() -> requests.againstLogin(login));
+        if (fault.isPresent()) {
+            return new NotInvited(fault.get());
         }
-        if (!Invitee.isLogin(login)) {
-            return new NotInvited("team.login-bad");
-        }
-        if (applying.isTaken(name)) {
-            return new NotInvited("apply.name-taken");
-        }
-        if (!invitations.isFree(login)) {
-            return new NotInvited("team.login-taken");
-        }
-        if (requests().size() >= REQUESTS_MAX) {
-            return new NotInvited("partners.too-many");
-        }
-        Organisation partner = organisations.registerNewPartner(name).orElse(null);
-        if (partner == null) {
-            return new NotInvited("apply.name-taken");
-        }
-        ask(admin, partner.id());
-        String token =
-                invitations.invite(partner.id(), new Invitee(login, name, trade.roles(), true), admin.accountId());
-        return new Invited(name, token);
+        return requests.create(brand, name, login, trade.roles())
+                .<Outcome>map(created -> new Invited(name, created.token()))
+                .orElseGet(() -> new NotInvited("apply.name-taken"));
     }
 
     /** Asks the operators to admit an existing organisation, which told the brand its reference. */
     public Outcome inviteKnown(String reference) {
-        SignedIn admin = unitOfWork.user();
-        Optional<Organisation> partner = reference.matches("[0-9a-f]{32}")
-                ? organisations
-                        .find(new OrganisationId(reference))
-                        .filter(found -> found.kind() == Organisation.Kind.PARTNER)
-                : Optional.empty();
+        Optional<Organisation> partner = requests.byReference(reference);
         if (partner.isEmpty()) {
             return new NotInvited("partners.reference-unknown");
         }
-        return ask(admin, partner.get().id())
+        return requests.ask(unitOfWork.user().organisation(), partner.get().id())
                 ? new Asked(partner.get().name())
                 : new NotInvited("partners.asked-already");
-    }
-
-    private boolean ask(SignedIn admin, OrganisationId partner) {
-        return unitOfWork.inControlDatabase(session -> {
-            String brand = admin.organisationId();
-            if (Applications.request(session, brand, partner.value()).isPresent()) {
-                return false;
-            }
-            session.persist(new PartnerRequest(
-                    unitOfWork.newId(), brand, partner.value(), admin.accountId(), unitOfWork.now()));
-            return true;
-        });
     }
 
     /** The partners that this brand proposed. */

@@ -56,7 +56,7 @@ class ProposalExecution {
             OrganisationId brand = new OrganisationId(content.text("brand"));
             OrganisationId partner = new OrganisationId(content.text("partner"));
             organisations.party(partner, brand, "partner", content.text("party"));
-            partners.add(brand, content.text("party"), content.text("name"), clock.millis());
+            partners.add(brand, content.text("party"), content.text("name"), "", clock.millis());
         }
     }
 

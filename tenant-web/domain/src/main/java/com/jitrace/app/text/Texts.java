@@ -27,7 +27,8 @@ public final class Texts {
             "parts",
             "people",
             "quality",
-            "reader");
+            "reader",
+            "trade");
     private static final Map<Language, Map<String, String>> ALL = load();
 
     private final Language language;

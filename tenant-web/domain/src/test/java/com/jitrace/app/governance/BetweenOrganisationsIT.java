@@ -3,9 +3,9 @@ package com.jitrace.app.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.movement.PackGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;

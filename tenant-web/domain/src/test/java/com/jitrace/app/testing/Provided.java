@@ -1,6 +1,5 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.goods.catalogue.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
@@ -18,6 +17,7 @@ import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -3,11 +3,11 @@ package com.jitrace.app.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.movement.ReceiveGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
-import com.jitrace.app.goods.movement.SellGoods;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.code.CaseLabel;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.recording.PlaceInput;

@@ -2,10 +2,13 @@ package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.app.sync.projection.ChainOfDatabases;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** Makes the databases ready for work: migrates them, checks that they belong to this node's chain, and waits until the node has the blocks that they know. */
@@ -17,13 +20,16 @@ class PreparingDatabases {
     private final ChainOfDatabases chainOfDatabases;
     private final Organisations organisations;
     private final CatchingUp catching;
+    private final Instance<ChainRules> rules;
 
     @Inject
     PreparingDatabases(
             Provisioning provisioning,
             ChainOfDatabases chainOfDatabases,
             Organisations organisations,
-            CatchingUp catching) {
+            CatchingUp catching,
+            Instance<ChainRules> rules) {
+        this.rules = rules;
         this.provisioning = provisioning;
         this.chainOfDatabases = chainOfDatabases;
         this.organisations = organisations;
@@ -32,6 +38,9 @@ class PreparingDatabases {
 
     void prepare() {
         provisioning.provisionControl();
+        // made here, because its default is in the control database and a use case could ask for it inside a
+        // transaction
+        LOG.log(Level.INFO, "the chain has rules {0}", rules.get().version());
         chainOfDatabases.check();
         organisations.migrateAll();
         catchUp();

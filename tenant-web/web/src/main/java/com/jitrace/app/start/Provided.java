@@ -1,6 +1,5 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.goods.catalogue.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.OperatorKeys;
@@ -15,9 +14,12 @@ import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.start.demo.DemoPlace;
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.wiring.SeedFile;
 import jakarta.annotation.Resource;
@@ -197,7 +199,12 @@ public class Provided {
 
     @Produces
     @Singleton
-    ChainRules chainRules() {
-        return settings.rules().orElse(settings.demo() ? ChainRules.NEWEST : ChainRules.FIRST);
+    ChainRules chainRules(Databases databases) {
+        return settings.rules()
+                .orElseGet(() -> settings.demo()
+                        ? ChainRules.NEWEST
+                        : new ChainRules((int) databases
+                                .control(Sql.of("SELECT version FROM first_rules")::number)
+                                .longValue()));
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.mail.SmtpTransport;
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

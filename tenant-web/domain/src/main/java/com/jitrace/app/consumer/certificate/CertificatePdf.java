@@ -84,7 +84,7 @@ public class CertificatePdf {
     private static void facts(Paper paper, Owner owner, Wording wording) {
         Verdict verdict = wording.verdict();
         Texts text = wording.text();
-        verdict.product()
+        verdict.productAsReleased()
                 .ifPresent(sheet ->
                         paper.heading(sheet.words(text.language().tag()).name()));
         paper.fact(text.say("fact.code"), verdict.code());

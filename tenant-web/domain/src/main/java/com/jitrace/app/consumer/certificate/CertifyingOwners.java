@@ -90,7 +90,7 @@ public class CertifyingOwners {
                 .with("entry", owner.since().entry())
                 .with("gtin", item.issued().gtin().value())
                 .with("code", item.verdict().code())
-                .withText("product", item.verdict().product().map(ProductData::name))
+                .withText("product", item.verdict().productAsReleased().map(ProductData::name))
                 .with("state", item.verdict().state().name())
                 .with("heldSince", CredentialIssuer.time(owner.since().blockTime()));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.OwnersWord;
 import com.jitrace.chain.merkle.Tag;

@@ -48,7 +48,7 @@ public final class OwnableItemJson {
                 .add("notes", JsonFactory.array(wording.notes()))
                 .add("brand", verdict.brand())
                 .add("sold", verdict.standing().status().equals(ItemState.SOLD));
-        verdict.product().ifPresent(sheet -> {
+        verdict.productAsReleased().ifPresent(sheet -> {
             json.add("product", sheet.words(language.tag()).name())
                     .add("signs", JsonFactory.array(sheet.words(language.tag()).signs()));
             sheet.pictures().stream()

@@ -50,7 +50,7 @@ record GivenAnswer(Map<String, String> texts, List<Check> checks, List<String> n
         texts.put("label", wording.label());
         texts.put("headline", wording.headline());
         texts.put("advice", wording.advice());
-        texts.put("product", verdict.product().map(ProductData::name).orElse(""));
+        texts.put("product", verdict.productAsReleased().map(ProductData::name).orElse(""));
         texts.put("brand", verdict.brand());
         texts.put("domain", verdict.domain());
         texts.put("code", verdict.code());

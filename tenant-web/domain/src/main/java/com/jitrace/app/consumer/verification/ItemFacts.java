@@ -36,6 +36,7 @@ record ItemFacts(
         ItemWay way,
         Set<String> markets,
         History history,
+        ItemLabel label,
         Verdict.Record record) {
     String status() {
         return state.status();

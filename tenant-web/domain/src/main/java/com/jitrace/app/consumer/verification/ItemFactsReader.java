@@ -1,10 +1,14 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoods;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.supply.assembly.ShownParts;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.Cursor;
@@ -63,12 +67,30 @@ public class ItemFactsReader {
                         .map(shown ->
                                 new ShownParts(session).in(item.productId(), item.ref(), item.index(), brandParty))
                         .orElse(List.of()),
-                history.sale(session, journey, state.status()),
+                history.sale(journey, state.status()),
                 history.recall(session, item, product, state),
                 territories.wayOf(state, journey, new MissingGoods(session).contains(item.ref(), item.index(), state)),
                 territories.markets(),
                 new Histories(session).of(item.ref(), item.index(), now),
+                label(session, product, state, journey, now),
                 freshness.of(session, item, state, cursor, now));
+    }
+
+    private ItemLabel label(
+            Session session, Optional<Product> product, ItemState state, List<Verdict.Step> journey, long now) {
+        Optional<ProductData> asReleased = journey.stream()
+                .map(Verdict.Step::event)
+                .filter(event -> event.act().equals("release") || event.act().equals("commission"))
+                .reduce((earlier, later) -> later)
+                .flatMap(release ->
+                        product.flatMap(known -> catalogue.asDescribedAt(session, known, release.blockTime())));
+        LotDays days = Optional.of(state.lot())
+                .filter(lot -> !lot.isEmpty())
+                .map(lot -> session.find(ProductionLot.class, lot))
+                .map(ProductionLot::days)
+                .orElse(LotDays.NONE);
+        return new ItemLabel(
+                days, asReleased, TimeZones.day(now, state.region().isEmpty() ? state.place() : state.region()));
     }
 
     /** Whether all licences of a brand have ended, which means that it no longer uses the service. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.recall.RecallNotice;
@@ -13,8 +14,8 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +45,33 @@ class ItemHistoryReader {
                         .map(ItemEvent::opening)
                         .filter(opening -> !opening.isEmpty())
                         .collect(Collectors.toCollection(TreeSet::new)));
-        return events.stream()
-                .map(event -> new Verdict.Step(
-                        event,
-                        commitments.openedText(session, event.opening(), "city"),
-                        event.author().equals(brandParty)))
-                .toList();
+        List<Verdict.Step> steps = new ArrayList<>();
+        String region = events.stream()
+                .map(ItemEvent::region)
+                .filter(named -> !named.isEmpty())
+                .findFirst()
+                .orElse("");
+        for (ItemEvent event : events) {
+            region = event.region().isEmpty() ? region : event.region();
+            steps.add(new Verdict.Step(
+                    event,
+                    commitments.openedText(session, event.opening(), "city"),
+                    event.author().equals(brandParty),
+                    day(session, event, region)));
+        }
+        return steps;
+    }
+
+    /**
+     * The sealed day if there is one. A sale without it has the day of UTC, as its proof demands.
+     *
+     * @param region of this step, or of the nearest one that has a place
+     */
+    private LocalDate day(Session session, ItemEvent event, String region) {
+        String sealed = commitments.openedText(session, event.opening(), "day");
+        return sealed.isEmpty()
+                ? TimeZones.day(event.happenedAt(), event.act().equals("sell") ? "" : region)
+                : LocalDate.parse(sealed);
     }
 
     String lot(Session session, String id) {
@@ -60,7 +82,7 @@ class ItemHistoryReader {
                 .orElse("");
     }
 
-    Optional<Verdict.Sale> sale(Session session, List<Verdict.Step> journey, String status) {
+    Optional<Verdict.Sale> sale(List<Verdict.Step> journey, String status) {
         if (!status.equals(ItemState.SOLD)) {
             return Optional.empty();
         }
@@ -77,13 +99,8 @@ class ItemHistoryReader {
                 .filter(step -> step.event().leafIndex() >= from)
                 .filter(step -> step.event().act().equals("sell") || purchases.contains(step.event()))
                 .reduce((first, last) -> last)
-                .map(step -> {
-                    String day = commitments.openedText(session, step.event().opening(), "day");
-                    return new Verdict.Sale(
-                            day.isEmpty() ? day(step.event().happenedAt()) : day,
-                            step.city(),
-                            step.event().region());
-                });
+                .map(step -> new Verdict.Sale(
+                        step.day().toString(), step.city(), step.event().region()));
     }
 
     Optional<Verdict.Recall> recall(Session session, IssuedItem item, Optional<Product> product, ItemState state) {
@@ -108,9 +125,5 @@ class ItemHistoryReader {
             case "unit" -> "";
             default -> item.ref();
         };
-    }
-
-    private static String day(long time) {
-        return Instant.ofEpochMilli(time).atOffset(ZoneOffset.UTC).toLocalDate().toString();
     }
 }

@@ -67,7 +67,8 @@ public final class Samples {
                         : Optional.empty(),
                 !checked ? "" : state == State.MATCH ? REGION : ELSEWHERE,
                 standing(state, month),
-                new Verdict.Record(0, 0, now, List.of()));
+                new Verdict.Record(0, 0, now, List.of()),
+                ItemLabel.NONE);
     }
 
     private static Verdict.Standing standing(State state, String month) {

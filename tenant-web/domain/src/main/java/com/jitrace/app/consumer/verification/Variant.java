@@ -17,6 +17,7 @@ record Variant(String key, String colour) {
     static final Variant JUST_SOLD = new Variant("SOLD.fresh", "blue");
     static final Variant OFTEN_SINCE_SALE = new Variant("SOLD.often", "amber");
     static final Variant OTHER_REGION = new Variant("MISMATCH.other-region", "blue");
+    static final Variant EXPIRED = new Variant("MISMATCH.expired", "amber");
     static final Variant SHOWN_IN_PUBLIC = new Variant("REPEATED.public", "grey");
 
     static Variant of(Verdict verdict) {
@@ -66,6 +67,8 @@ record Variant(String key, String colour) {
         Variant usual = new Variant("MISMATCH", "amber");
         if (verdict.isSaid(VerdictRules.MISSING)) {
             return red.orElse(new Variant("MISMATCH.missing", "amber"));
+        } else if (verdict.isSaid(VerdictRules.EXPIRED)) {
+            return red.orElse(EXPIRED);
         } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
             return red.orElse(usual);
         }
@@ -75,6 +78,7 @@ record Variant(String key, String colour) {
     /** Soon after a sale, the buyer is the most likely person to scan the code. */
     private static Variant sold(Verdict verdict) {
         boolean justSold = verdict.owner().isEmpty()
+                && !verdict.label().isExpired()
                 && verdict.standing().checksSinceSale() < Verdict.Standing.MANY_CHECKS
                 && verdict.sale()
                         .filter(sale -> sale.isFresh(verdict.record().checkedAt()))

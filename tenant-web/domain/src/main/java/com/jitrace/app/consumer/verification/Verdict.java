@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param place the consumer's region (ISO 3166-2) that was compared, or ""
  * @param standing status of the item, and how often it was checked
  * @param record the state of the read model
+ * @param label what should be printed on the item
  */
 public record Verdict(
         State state,
@@ -49,11 +50,17 @@ public record Verdict(
         Optional<Recall> recall,
         String place,
         Standing standing,
-        Record record) {
+        Record record,
+        ItemLabel label) {
     public Verdict {
         reasons = List.copyOf(reasons);
         journey = List.copyOf(journey);
         inside = List.copyOf(inside);
+    }
+
+    /** The product as the item's label has it, which may be an earlier version than {@link #product}. */
+    public Optional<ProductData> productAsReleased() {
+        return label.asReleased().or(() -> product);
     }
 
     /**
@@ -91,13 +98,14 @@ public record Verdict(
      * @param event the certified event
      * @param city opened from its commitment, or ""
      * @param byBrand whether the brand itself recorded it; otherwise an authorised partner did
+     * @param day at its place
      */
-    public record Step(ItemEvent event, String city, boolean byBrand) {}
+    public record Step(ItemEvent event, String city, boolean byBrand, LocalDate day) {}
 
     /**
      * A recorded sale.
      *
-     * @param day ISO 8601, UTC
+     * @param day ISO 8601, at its place
      * @param city or ""
      * @param region ISO 3166-2
      */
@@ -105,7 +113,7 @@ public record Verdict(
         /** Within this time after a sale, the person who checks the code is assumed to be the buyer. */
         static final int FRESH_DAYS = 30;
 
-        /** Whether the item may just have been bought. One day before the recorded date counts too, because the days are in UTC. */
+        /** Whether the item may just have been bought. One day before the recorded date counts too, because today is that of UTC. */
         boolean isFresh(long checkedAt) {
             LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(checkedAt), ZoneOffset.UTC);
             long days = ChronoUnit.DAYS.between(LocalDate.parse(day), today);

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -46,6 +47,19 @@ public final class VerdictJson {
                             .add("attributes", attributes)
                             .add("media", media(verdict, sheet)));
         });
+        verdict.label().asReleased().ifPresent(sheet -> {
+            JsonObjectBuilder attributes = JsonFactory.object();
+            sheet.attributes().forEach(attributes::add);
+            json.add(
+                    "productAsReleased",
+                    JsonFactory.object()
+                            .add("name", sheet.name())
+                            .add("description", sheet.description())
+                            .add("attributes", attributes));
+        });
+        if (!verdict.standing().lot().isEmpty()) {
+            json.add("lot", lot(verdict));
+        }
         if (!verdict.inside().isEmpty()) {
             json.add("inside", inside(verdict));
         }
@@ -68,6 +82,16 @@ public final class VerdictJson {
         verdict.owner().ifPresent(owner -> json.add("owner", owner(owner)));
         proof.ifPresent(p -> json.add("proof", ProofJson.of(p)));
         return json.build();
+    }
+
+    private static JsonObjectBuilder lot(Verdict verdict) {
+        LotDays days = verdict.label().days();
+        JsonObjectBuilder json =
+                JsonFactory.object().add("label", verdict.standing().lot());
+        days.made().ifPresent(day -> json.add("made", day.toString()));
+        days.expires().ifPresent(day -> json.add("expires", day.toString()));
+        days.bestBefore().ifPresent(day -> json.add("bestBefore", day.toString()));
+        return json;
     }
 
     /** What the public record says of an owner. */
@@ -142,6 +166,7 @@ public final class VerdictJson {
                 .forEach(step -> steps.add(JsonFactory.object()
                         .add("act", step.event().act())
                         .add("time", step.event().blockTime())
+                        .add("day", step.day().toString())
                         .add("country", step.event().country())
                         .add("region", step.event().region())
                         .add("city", step.city())

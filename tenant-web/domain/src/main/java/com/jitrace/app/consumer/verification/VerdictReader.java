@@ -88,6 +88,7 @@ class VerdictReader {
                 facts.recall(),
                 region.orElse(""),
                 facts.standing(),
-                facts.record());
+                facts.record(),
+                facts.label());
     }
 }

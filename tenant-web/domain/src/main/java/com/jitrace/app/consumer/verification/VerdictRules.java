@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -24,6 +25,7 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     static final String MISSING = "status.missing";
     static final String PARTNER_ENDED = "status.partner-ended";
+    static final String EXPIRED = "status.expired";
     static final String CONSUMED = "status.consumed";
     static final String SOLD = "status.sold";
 
@@ -61,6 +63,7 @@ record VerdictRules(State state, List<Reason> reasons) {
             return State.NOT_RELEASED;
         } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.way().missing()
+                || isExpiredUnsold(facts)
                 || has(reasons, Question.PLACE, Answer.DIFFERS)) {
             return State.MISMATCH;
         } else if (facts.status().equals(ItemState.SOLD)) {
@@ -69,6 +72,10 @@ record VerdictRules(State state, List<Reason> reasons) {
             return State.REPEATED;
         }
         return reasons.stream().allMatch(reason -> reason.answer() == Answer.FITS) ? State.MATCH : State.OPEN;
+    }
+
+    private static boolean isExpiredUnsold(ItemFacts facts) {
+        return facts.status().equals(ItemState.RELEASED) && facts.label().isExpired();
     }
 
     private static boolean has(List<Reason> reasons, Question question, Answer answer) {
@@ -87,6 +94,13 @@ record VerdictRules(State state, List<Reason> reasons) {
         }
         if (facts.way().missing()) {
             return new Reason(Question.STATUS, Answer.DIFFERS, MISSING, "");
+        }
+        if (isExpiredUnsold(facts)) {
+            return new Reason(
+                    Question.STATUS,
+                    Answer.DIFFERS,
+                    EXPIRED,
+                    LotDays.text(facts.label().days().expires()));
         }
         return switch (facts.status()) {
             case ItemState.RELEASED ->

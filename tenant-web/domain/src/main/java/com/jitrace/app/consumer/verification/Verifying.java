@@ -93,7 +93,8 @@ public class Verifying {
                 Optional.empty(),
                 "",
                 Verdict.Standing.NONE,
-                new Verdict.Record(0, 0, now, List.of()));
+                new Verdict.Record(0, 0, now, List.of()),
+                ItemLabel.NONE);
         return new ProvableVerdict(verdict, Optional.empty(), Optional.empty());
     }
 }

@@ -1,15 +1,14 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.ArrayList;
@@ -43,9 +42,13 @@ public record Wording(Verdict verdict, Texts text) {
         return variant().equals(Variant.OTHER_REGION);
     }
 
-    /** Notes about an announced recovery, uncertified acts and, if it matters, the age of the record. */
+    /** Notes about the lot's days, an announced recovery, uncertified acts and, if it matters, the age of the record. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
+        if (verdict.label().isExpired() && !variant().equals(Variant.EXPIRED)) {
+            notes.add(text.say("note.expired", expiry()));
+        }
+        verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", day(last))));
         verdict.owner()
                 .flatMap(Owner::recovery)
                 .ifPresent(recovery -> notes.add(text.say("note.recovery", day(recovery.from()))));
@@ -118,7 +121,7 @@ public record Wording(Verdict verdict, Texts text) {
                 verdict.recall()
                         .map(recall -> recall(recall.in(text.language())))
                         .orElseGet(() -> new Object[] {"", "", ""});
-            case MISMATCH -> new Object[] {mismatch(), verdict.brand(), place(verdict.place())};
+            case MISMATCH -> new Object[] {mismatch(), verdict.brand(), place(verdict.place()), expiry()};
             case OPEN -> new Object[] {verdict.brand(), verdict.record().ageMinutes()};
             default -> new Object[] {verdict.brand(), verdict.fitting()};
         };
@@ -197,7 +200,10 @@ public record Wording(Verdict verdict, Texts text) {
     public String why(Verdict.Reason reason) {
         return switch (reason.question()) {
             case ISSUED -> text.say("why.issued", verdict.brand());
-            case STATUS -> text.say("why." + reason.detail(), reason.argument());
+            case STATUS ->
+                text.say(
+                        "why." + reason.detail(),
+                        reason.detail().equals(VerdictRules.EXPIRED) ? expiry() : reason.argument());
             case PLACE ->
                 reason.answer() == Verdict.Answer.DIFFERS && reason.argument().isEmpty()
                         ? text.say("why.place.no-market", place(verdict.place()))
@@ -221,12 +227,20 @@ public record Wording(Verdict verdict, Texts text) {
         return region.isEmpty() ? "" : Regions.name(region, text.language());
     }
 
-    /** The day (UTC) of a time in milliseconds since 1970. */
+    /** The day of a time in milliseconds since 1970: that of its step, if it is the block of one, else that of UTC. */
     public String day(long millis) {
-        return day(LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC));
+        return day(verdict.journey().stream()
+                .filter(step -> step.event().blockTime() == millis)
+                .map(Verdict.Step::day)
+                .reduce((earlier, later) -> later)
+                .orElseGet(() -> TimeZones.day(millis, "")));
     }
 
-    private String day(LocalDate date) {
+    private String expiry() {
+        return verdict.label().days().expires().map(this::day).orElse("");
+    }
+
+    public String day(LocalDate date) {
         return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
                 .withLocale(text.language().locale())
                 .format(date);

@@ -3,8 +3,10 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +30,12 @@ public class Catalogue {
         return from(brand, 0);
     }
 
-    /** The products after the first {@code offset}. */
+    /** The products that are not withdrawn, after the first {@code offset}. */
     public List<Product> from(OrganisationId brand, int offset) {
         return databases.of(
                 brand,
-                session -> session.createQuery("from Product p order by p.name, p.id", Product.class)
+                session -> session.createQuery(
+                                "from Product p where p.withdrawn = false order by p.name, p.id", Product.class)
                         .setFirstResult(offset)
                         .setMaxResults(ROWS_MAX)
                         .list());
@@ -49,6 +52,24 @@ public class Catalogue {
 
     public Optional<Product> find(Session session, String id) {
         return Optional.ofNullable(session.find(Product.class, Sql.ascii(id)));
+    }
+
+    /** The product as it was described at this time; empty unless its name, its description or an attribute has been replaced since. */
+    public Optional<ProductData> asDescribedAt(Session session, Product product, long time) {
+        if (product.describedAt() <= time) {
+            return Optional.empty();
+        }
+        ProductData now = product.sheet();
+        return Sql.of(
+                        "SELECT d.content FROM product_version v JOIN document d ON d.hash = v.sheet_hash WHERE v.product_id = ? AND v.written_at <= ? ORDER BY v.version DESC LIMIT 1",
+                        product.id(),
+                        time)
+                .texts(session)
+                .stream()
+                .findFirst()
+                .map(text ->
+                        now.inTheWordsOf(ProductData.parse(CanonicalJson.parse(text.getBytes(StandardCharsets.UTF_8)))))
+                .filter(then -> !then.equals(now));
     }
 
     /** The names of the products with these ids, sorted. */

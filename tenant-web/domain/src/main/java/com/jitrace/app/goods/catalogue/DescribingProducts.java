@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Sentence;
@@ -178,6 +179,16 @@ public class DescribingProducts {
             return new Described(0, 0);
         }
         return new Described(versions.send(session, who, party, changes), changes.size());
+    }
+
+    /** Takes a product out of the catalogue: it gets no more codes and releases. Saving its GTIN again brings it back. False for an unknown one. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean withdraw(String id) {
+        return unitOfWork.inOwnDatabase(session -> {
+            Optional<Product> product = Optional.ofNullable(session.find(Product.class, Sql.ascii(id)));
+            product.ifPresent(Product::withdraw);
+            return product.isPresent();
+        });
     }
 
     /** The first GTIN of the brand's first prefix, for an example; one for use inside a company (GS1 prefix 20) if it has none. */

@@ -19,6 +19,8 @@ public class Product {
     private String sheet;
     private String sheetHash;
     private long createdAt;
+    private long describedAt;
+    private boolean withdrawn;
 
     // only the saving of a bill of material updates this column; otherwise a product that is saved at the same moment
     // could overwrite it
@@ -37,10 +39,27 @@ public class Product {
         this.sheetHash = "";
     }
 
-    void describe(ProductData newSheet) {
+    /** A withdrawn product is back with it. */
+    void describe(ProductData newSheet, long now) {
+        describedAt = now;
+        withdrawn = false;
         name = newSheet.name();
         sheet = newSheet.json().toString();
         sheetHash = newSheet.hash();
+    }
+
+    void withdraw() {
+        withdrawn = true;
+    }
+
+    /** Whether the brand has taken it out of its catalogue; its items can still be checked. */
+    public boolean isWithdrawn() {
+        return withdrawn;
+    }
+
+    /** When its newest version was written, milliseconds since 1970. */
+    long describedAt() {
+        return describedAt;
     }
 
     /** 32 hex digits. */

@@ -183,6 +183,27 @@ public record ProductData(
                 other.translations);
     }
 
+    /**
+     * These data with the name, description and attributes of an earlier version. What that one left empty was added, not replaced. Photos, signs
+     * and files stay the present ones, because a brand must be able to take a wrong one back.
+     */
+    ProductData inTheWordsOf(ProductData earlier) {
+        Map<String, String> values = new TreeMap<>(attributes);
+        values.putAll(earlier.attributes);
+        String described = earlier.description.isEmpty() ? description : earlier.description;
+        boolean sameWords = earlier.name.equals(name) && described.equals(description);
+        return new ProductData(
+                earlier.name,
+                described,
+                values,
+                pictures,
+                signs,
+                vendors,
+                links,
+                media,
+                sameWords ? translations : earlier.translations);
+    }
+
     /** Empty lists are left out, so that products without them keep the same bytes and the same hash. */
     CanonicalJson json() {
         CanonicalJson values = CanonicalJson.EMPTY;

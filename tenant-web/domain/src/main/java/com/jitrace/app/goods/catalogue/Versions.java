@@ -46,7 +46,9 @@ class Versions {
     /** The change that gives these data to the product with this GTIN; empty when the product has them already. */
     Optional<Change> next(Session session, Gtin gtin, ProductData sheet) {
         Optional<Product> known = product(session, gtin);
-        if (known.isPresent() && known.get().sheetHash().equals(sheet.hash())) {
+        if (known.isPresent()
+                && !known.get().isWithdrawn()
+                && known.get().sheetHash().equals(sheet.hash())) {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
@@ -54,7 +56,7 @@ class Versions {
             session.persist(added);
             return added;
         });
-        product.describe(sheet);
+        product.describe(sheet, clock.millis());
         documents.storeDocument(session, sheet.json());
         return Optional.of(new Change(product, statement(session, product, gtin, known.isEmpty())));
     }

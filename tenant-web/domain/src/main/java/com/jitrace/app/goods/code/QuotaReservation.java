@@ -53,6 +53,10 @@ public class QuotaReservation {
         if (product.isEmpty()) {
             return new OrderingCodes.NotOrdered("order.unknown-product", "");
         }
+        if (product.get().isWithdrawn()) {
+            return new OrderingCodes.NotOrdered(
+                    "product.is-withdrawn", product.get().name());
+        }
         if (model.product(session, productId).isEmpty()) {
             return new OrderingCodes.NotOrdered(
                     "order.product-waiting", product.get().name());

@@ -11,6 +11,7 @@ import com.jitrace.chain.entry.Ranges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Predicts by the validators' rules (docs/spec/entries.md) why they would refuse a step, as far as that is certain. An organisation sees every entry
@@ -71,16 +72,23 @@ public final class CustodyCheck {
         }
     }
 
-    /** The obstacle for an act with a whole unit. */
-    public Optional<BlockedGoods> unit(String act, String id, String from) {
+    /**
+     * The obstacle for an act with a whole unit.
+     *
+     * @param mayUnpack whether the author may take a case off its pallet
+     */
+    public Optional<BlockedGoods> unit(String act, String id, String from, BooleanSupplier mayUnpack) {
         return goods.unit(id)
                 .filter(UnitState::sure)
                 .flatMap(unit -> switch (act) {
                     case "receive" ->
                         unit.isTopmost() ? awaited(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
                     case "unpack" -> unit.inside().equals(from) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, from);
-                    // recording the shipment first takes the brand's case off its pallet
-                    case "ship" -> unit.isTopmost() || own ? around(id) : Found.of(BlockReason.PACKED, unit.inside());
+                    // recording the shipment first takes the case off its pallet
+                    case "ship" ->
+                        unit.isTopmost() || mayUnpack.getAsBoolean()
+                                ? around(id)
+                                : Found.of(BlockReason.PACKED, unit.inside());
                     default -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
                 })
                 .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
 import com.jitrace.chain.entry.Cancel;
@@ -138,13 +139,13 @@ public final class ExpectedGoods {
     }
 
     private static ItemState after(String author, Movement movement, ItemState state) {
-        if (movement instanceof Observe) {
+        if (movement instanceof Observe || movement instanceof AssignLot) {
             return state;
         } else if (movement instanceof Correct) {
             return state.withStatus(UNSURE);
         } else if (movement instanceof Ship ship) {
             return state.withStatus(ItemState.RELEASED)
-                    .withCustody(held(author, ship.to()))
+                    .withCustody(held(ship.from().orElse(author), ship.to()))
                     .withUnit("");
         } else if (movement instanceof Sell) {
             return state.withStatus(ItemState.SOLD)

@@ -5,6 +5,7 @@ import com.jitrace.app.sync.readmodel.Run;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Optional;
 
 /**
  * A receiver's report that pieces came damaged or did not come. Sender and receiver each have a copy in their own database; where the pieces are now
@@ -23,7 +24,29 @@ class DeliveryReport {
      *
      * @param held for missing pieces: whether the receiver has them according to the record, because it received the unit that should contain them
      */
-    record Subject(Kind kind, String sender, String receiver, Pieces.Stretch pieces, boolean held) {}
+    record Subject(Kind kind, String sender, String receiver, Pieces.Stretch pieces, boolean held) {
+        /** Both as one, if the next says the same of the pieces that follow. */
+        Optional<Subject> and(Subject next) {
+            boolean goesOn = kind == next.kind
+                    && held == next.held
+                    && sender.equals(next.sender)
+                    && receiver.equals(next.receiver)
+                    && pieces.ref().equals(next.pieces.ref())
+                    && pieces.span().last() + 1 == next.pieces.span().first();
+            return goesOn
+                    ? Optional.of(new Subject(
+                            kind,
+                            sender,
+                            receiver,
+                            new Pieces.Stretch(
+                                    pieces.ref(),
+                                    new Run.Span(
+                                            pieces.span().first(),
+                                            next.pieces.span().last())),
+                            held))
+                    : Optional.empty();
+        }
+    }
 
     @Id
     private String id;

@@ -1,13 +1,17 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,8 +22,13 @@ import org.hibernate.Session;
 class FollowingReports {
     private final ReadModel model;
 
+    private final UnitLabels labels;
+    private final Clock clock;
+
     @Inject
-    FollowingReports(ReadModel model) {
+    FollowingReports(ReadModel model, UnitLabels labels, Clock clock) {
+        this.labels = labels;
+        this.clock = clock;
         this.model = model;
     }
 
@@ -87,6 +96,7 @@ class FollowingReports {
                         spot.span().first(),
                         spot.span().last(),
                         spot.unit(),
+                        outermost(session, spot.unit()),
                         spot.state(),
                         report.isAskedBack(),
                         recording,
@@ -95,6 +105,14 @@ class FollowingReports {
                                 : decisions(session, who, report, spot.state()),
                         report.reportedAt()))
                 .toList();
+    }
+
+    private String outermost(Session session, String unit) {
+        List<PackedUnit> around = new Units(session).around(unit);
+        return around.isEmpty()
+                ? ""
+                : labels.sscc(session, around.getLast().id())
+                        .orElse(around.getLast().id());
     }
 
     private static boolean isOnItsWay(Session session, long outboxId) {
@@ -108,11 +126,20 @@ class FollowingReports {
         }
         Set<DeliveryDecision> all = DeliveryDecision.of(report.subject(), state, report.isByUs(), report.isAskedBack());
         boolean own = model.batch(session, report.subject().pieces().ref()).isPresent();
+        if (own && !report.isByUs() && state == DeliveryState.ON_THE_WAY && hasEnded(session, report.partner())) {
+            // goods that a former partner did not give back: it can record nothing any more
+            all.add(DeliveryDecision.WRITE_OFF);
+        }
         // writing off is final: in the brand only an administrator may do it, a partner needs the brand's authorisation
         if (!(own ? who.has(Role.BRAND_ADMIN) : mayWriteOff(session, report))) {
             all.remove(DeliveryDecision.WRITE_OFF);
         }
         return all;
+    }
+
+    private boolean hasEnded(Session session, String partner) {
+        return model.authorisations(session).stream()
+                .noneMatch(auth -> auth.toParty().equals(partner) && auth.lasts(clock.millis()));
     }
 
     private boolean mayWriteOff(Session session, DeliveryReport report) {

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param partner party id of the other side
  * @param first counted from 0
  * @param unit the unit that contains them according to the record, or ""
+ * @param outermost the number on the label of the pallet or case around everything, else its id; or ""
  * @param askedBack whether the sender wants them back
  * @param recording whether this side's last decision is not certified yet
  * @param decisions what the signed-in user can decide now
@@ -26,6 +27,7 @@ public record ReportedPieces(
         int first,
         int last,
         String unit,
+        String outermost,
         DeliveryState state,
         boolean askedBack,
         boolean recording,

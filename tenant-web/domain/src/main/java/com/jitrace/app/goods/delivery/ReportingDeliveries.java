@@ -13,7 +13,9 @@ import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
@@ -69,7 +71,7 @@ class ReportingDeliveries {
         for (Pieces.Stretch stretch : group.pieces().stretches()) {
             List<DeliveryReports.Shipment> shipments = isOurs(session, own, stretch)
                     ? new DeliveryReports(session)
-                            .shipments(stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.author()))
+                            .shipments(stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
                     : List.of();
             int sent = shipments.stream()
                     .mapToInt(shipment -> shipment.pieces().count())
@@ -77,13 +79,25 @@ class ReportingDeliveries {
             if (sent < stretch.count()) {
                 refusals.add(new Refusal(stretch.ref(), "delivery.not-sent"));
             }
-            shipments.forEach(shipment -> all.add(new DeliveryReport.Subject(
-                    group.kind(),
-                    shipment.entry().author(),
-                    shipment.entry().toParty(),
-                    shipment.pieces(),
-                    group.held())));
+            shipments.stream()
+                    .sorted(Comparator.comparingInt(
+                            shipment -> shipment.pieces().span().first()))
+                    .forEach(shipment -> join(
+                            all,
+                            new DeliveryReport.Subject(
+                                    group.kind(),
+                                    shipment.entry().sender(),
+                                    shipment.entry().toParty(),
+                                    shipment.pieces(),
+                                    group.held())));
         }
+    }
+
+    /** Neighbouring cases of one sender are one report. */
+    private static void join(List<DeliveryReport.Subject> all, DeliveryReport.Subject next) {
+        Optional<DeliveryReport.Subject> both =
+                all.isEmpty() ? Optional.empty() : all.getLast().and(next);
+        both.ifPresentOrElse(joined -> all.set(all.size() - 1, joined), () -> all.add(next));
     }
 
     /** Whether this organisation holds every piece or is its addressee. */

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the partners to which an organisation can ship by their names. */
 @ApplicationScoped
@@ -47,10 +46,9 @@ class AddresseeNames {
     }
 
     private Map<String, List<String>> parties(OrganisationId self, OrganisationId brand) {
-        Stream<Partners.Addressee> known = self.equals(brand)
-                ? partners.all(brand).stream().map(one -> new Partners.Addressee(one.partyId(), one.name()))
-                : partners.addressees(self, brand).stream();
-        return known.collect(Collectors.groupingBy(
-                one -> Spelling.fold(one.name()), Collectors.mapping(Partners.Addressee::party, Collectors.toList())));
+        return partners.receivers(self, brand).stream()
+                .collect(Collectors.groupingBy(
+                        one -> Spelling.fold(one.name()),
+                        Collectors.mapping(Partners.Addressee::party, Collectors.toList())));
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.text.Spelling;
+import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -24,6 +25,9 @@ import org.hibernate.Session;
 public class Lots {
     public static final int LABEL_CHARACTERS_MAX = 40;
 
+    /** The act that names the lot of released items. */
+    public static final String ASSIGNMENT = "assign-lot";
+
     /**
      * A lot.
      *
@@ -32,8 +36,16 @@ public class Lots {
     public record Named(String id, Optional<Lot> opening) {
         /** The statements that release these goods with the lot. */
         public List<Statement> releasing(Goods goods, Details details) {
-            Release release = new Release(goods, Optional.of(id), details);
-            return opening.isPresent() ? List.of(opening.get(), release) : List.of(release);
+            return opened(new Release(goods, Optional.of(id), details));
+        }
+
+        /** The statements that give the lot to goods that are released already. */
+        public List<Statement> assigning(Goods goods, Details details) {
+            return opened(new AssignLot(goods, id, details));
+        }
+
+        private List<Statement> opened(Statement use) {
+            return opening.isPresent() ? List.of(opening.get(), use) : List.of(use);
         }
     }
 
@@ -55,14 +67,7 @@ public class Lots {
     /** The product's lot with this label in any spelling, or a new one. */
     public Named named(Session session, String product, String typed) {
         String label = tidy(typed);
-        Optional<ProductionLot> known = session.createQuery(
-                        "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
-                .setParameter("product", product)
-                .setParameter("label", label)
-                .uniqueResultOptional()
-                .or(() -> labelled(session, label).stream()
-                        .filter(lot -> lot.productId().equals(product))
-                        .findFirst());
+        Optional<ProductionLot> known = find(session, product, label);
         if (known.isPresent()) {
             return new Named(known.get().id(), Optional.empty());
         }
@@ -70,6 +75,17 @@ public class Lots {
         session.persist(new ProductionLot(id, product, label, clock.millis()));
         String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("lot", label));
         return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));
+    }
+
+    Optional<ProductionLot> find(Session session, String product, String typed) {
+        return session.createQuery(
+                        "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
+                .setParameter("product", product)
+                .setParameter("label", tidy(typed))
+                .uniqueResultOptional()
+                .or(() -> labelled(session, typed).stream()
+                        .filter(lot -> lot.productId().equals(product))
+                        .findFirst());
     }
 
     /** The printed label of a lot, if this organisation knows it. */
@@ -96,7 +112,7 @@ public class Lots {
                 .toList();
     }
 
-    private static String tidy(String label) {
+    static String tidy(String label) {
         return Spelling.plain(label).replaceAll("[\\p{Cc}\\s]+", " ").strip();
     }
 

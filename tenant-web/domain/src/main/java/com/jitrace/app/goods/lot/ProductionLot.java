@@ -14,6 +14,9 @@ public class ProductionLot {
     private String productId;
     private String label;
     private long createdAt;
+    private String madeOn = "";
+    private String expiresOn = "";
+    private String bestBefore = "";
 
     @SuppressWarnings("NullAway.Init")
     protected ProductionLot() {}
@@ -35,6 +38,16 @@ public class ProductionLot {
 
     public String label() {
         return label;
+    }
+
+    public LotDays days() {
+        return LotDays.of(madeOn, expiresOn, bestBefore);
+    }
+
+    void date(LotDays days) {
+        madeOn = LotDays.text(days.made());
+        expiresOn = LotDays.text(days.expires());
+        bestBefore = LotDays.text(days.bestBefore());
     }
 
     public long createdAt() {

@@ -1,4 +1,4 @@
-/** Names a brand's production lots: a random id for the chain, the printed label for the brand.
+/** Names a brand's production lots: a random id for the chain, the printed label and the days for the brand.
  *
  * <p>release → <b>lot</b> → outbox
  */

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.movement.command.FillCases;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.Recording;

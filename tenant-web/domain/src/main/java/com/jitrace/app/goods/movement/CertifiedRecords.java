@@ -11,10 +11,12 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Observe;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -52,7 +54,7 @@ class CertifiedRecords {
             List<Reversal> all = new ArrayList<>();
             for (int index = 0; index < certified.statements().size(); index++) {
                 if (certified.statements().get(index) instanceof com.jitrace.chain.entry.Movement step
-                        && !(step instanceof Correct)) {
+                        && !(step instanceof Correct || step instanceof Observe || step instanceof AssignLot)) {
                     all.add(Reversal.of(session, model, new EntryName(certified.batchId(), index), step.goods()));
                 }
             }

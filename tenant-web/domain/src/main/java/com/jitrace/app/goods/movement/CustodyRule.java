@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AuthorisationChoice;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -31,8 +32,16 @@ public class CustodyRule implements MovementRule {
     private final ExpectedGoodsReader reader;
     private final UnitLabels labels;
 
+    private final AuthorisationChoice authorisations;
+
     @Inject
-    CustodyRule(Databases databases, FreshReads reads, ExpectedGoodsReader reader, UnitLabels labels) {
+    CustodyRule(
+            Databases databases,
+            FreshReads reads,
+            ExpectedGoodsReader reader,
+            UnitLabels labels,
+            AuthorisationChoice authorisations) {
+        this.authorisations = authorisations;
         this.databases = databases;
         this.reads = reads;
         this.reader = reader;
@@ -140,7 +149,13 @@ public class CustodyRule implements MovementRule {
                 }
                 for (BrandShare part : WholeUnits.parts(session, outlook, movement.act(), share, false)) {
                     if (part.goods() instanceof Goods.OfUnit unit) {
-                        rules.unit(movement.act(), unit.unit(), movement.around())
+                        rules.unit(
+                                        movement.act(),
+                                        unit.unit(),
+                                        movement.around(),
+                                        () -> authorisations
+                                                .refusal(session, "unpack", movement.where(), share)
+                                                .isEmpty())
                                 .ifPresent(all::add);
                     } else {
                         all.addAll(rules.items(movement.act(), part.items(), movement.around()));

@@ -1,6 +1,13 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseRange;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -17,12 +24,15 @@ import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Plans releases, receipts, sales and returns. */
+/** Plans releases, later lots, receipts, sales and returns. */
 @ApplicationScoped
 class ItemPlanner {
     private static final String RELEASE = "release";
@@ -97,6 +107,32 @@ class ItemPlanner {
         return lots.named(session, share.products().iterator().next(), label).releasing(share.goods(), details);
     }
 
+    MovementPlan nameLot(SignedIn who, NameLot command) {
+        ResolvedSelection goods = resolver.asItems(who.organisation(), command.goods());
+        Set<String> products = goods.shares().stream()
+                .flatMap(share -> share.products().stream())
+                .collect(Collectors.toSet());
+        if (!goods.refusals().isEmpty()) {
+            return new MovementPlan.Refused(goods.refusals());
+        } else if (!Lots.isLabel(command.lot()) || products.size() != 1) {
+            return MovementPlan.refused(
+                    command.lot(), products.size() == 1 ? "capture.lot-form" : "capture.lot-one-product");
+        }
+        Recording.Event event = recording.now(Lots.ASSIGNMENT, Optional.empty());
+        return MovementPlan.unless(
+                rules.firstRefusals(
+                        who.organisation(),
+                        Movement.of(Movement.Procedure.BRAND_ORDER, event.name(), event.where(), goods.shares())),
+                session -> recording.write(
+                        session,
+                        who,
+                        event,
+                        goods.shares(),
+                        (share, details) -> lots.named(
+                                        session, products.iterator().next(), command.lot())
+                                .assigning(share.goods(), details)));
+    }
+
     MovementPlan receive(SignedIn who, ReceiveGoods command) {
         return plan(
                 who,
@@ -148,6 +184,11 @@ class ItemPlanner {
         if (!event.name().equals(RECEIVE) && !BrandShare.unitsOf(goods.shares()).isEmpty()) {
             return List.of(new Refusal("", "capture.no-unit"));
         }
-        return rules.firstRefusals(who.organisation(), Movement.of(event.name(), event.where(), goods.shares()));
+        Optional<LocalDate> day = event.where()
+                .filter(place -> event.name().equals("sell"))
+                .map(place -> TimeZones.day(event.at(), place.region()));
+        return rules.firstRefusals(
+                who.organisation(),
+                Movement.of(event.name(), event.where(), goods.shares()).on(day));
     }
 }

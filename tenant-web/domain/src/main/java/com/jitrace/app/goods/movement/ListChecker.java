@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -18,6 +19,7 @@ import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,11 +40,14 @@ class ListChecker {
     static final int ROWS_PER_ENTRY = 4_000;
 
     /** What the rules are told of a row beside its goods. */
-    private record Way(Optional<PlaceInput> region, String addressee) {
+    private record Way(Optional<PlaceInput> region, String addressee, Optional<LocalDate> day) {
         static Way of(String act, MovementList.Row row) {
             return new Way(
                     row.where().map(place -> new PlaceInput(place.region(), "")),
-                    act.equals("ship") ? row.other() : "");
+                    act.equals("ship") ? row.other() : "",
+                    row.where()
+                            .filter(place -> act.equals("sell"))
+                            .map(place -> TimeZones.day(row.at(), place.region())));
         }
     }
 
@@ -106,7 +111,8 @@ class ListChecker {
                     .refusals(
                             who.organisation(),
                             Movement.of(act, row.where(), List.of(share))
-                                    .to(Way.of(act, row).addressee()))
+                                    .to(Way.of(act, row).addressee())
+                                    .on(Way.of(act, row).day()))
                     .stream()
                     .findFirst()
                     .ifPresent(refusal -> put(refusals, row, refusal));
@@ -180,7 +186,9 @@ class ListChecker {
             SignedIn who, String act, Way way, List<MovementList.Row> rows, Map<Integer, Refusal> refusals) {
         Function<List<MovementList.Row>, List<Refusal>> ask = some -> rules.refusals(
                 who.organisation(),
-                Movement.ofEachItem(act, way.region(), shares(who, some)).to(way.addressee()));
+                Movement.ofEachItem(act, way.region(), shares(who, some))
+                        .to(way.addressee())
+                        .on(way.day()));
         List<MovementList.Row> open = rows;
         while (!open.isEmpty()) {
             List<Refusal> found = ask.apply(open);

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param around the existing unit into which goods are packed or out of which they are taken, or ""
  * @param addressee the party to which a plain shipment goes, or ""
  * @param itemByItem whether refusals must name items even where these fill a case, as for the rows of a file
+ * @param day of a sale that names its time, at its place
  */
 public record Movement(
         Procedure procedure,
@@ -23,7 +25,8 @@ public record Movement(
         List<BrandShare> shares,
         String around,
         String addressee,
-        boolean itemByItem) {
+        boolean itemByItem,
+        Optional<LocalDate> day) {
     /** How a movement comes about. All but the plain one check authorisation and custody in their own way before they are recorded. */
     public enum Procedure {
         /** Goods are released, packed, unpacked, shipped, received, sold or returned, one selection or a whole file at a time. */
@@ -37,7 +40,9 @@ public record Movement(
         /** Parts are received at a gate, or sent back from it. */
         GATE,
         /** Parts are built in, taken out, scrapped or counted. */
-        ASSEMBLY
+        ASSEMBLY,
+        /** The brand orders the shipment of goods that others hold, or names their lot. */
+        BRAND_ORDER
     }
 
     public Movement {
@@ -49,14 +54,18 @@ public record Movement(
     }
 
     public static Movement of(Procedure procedure, String act, Optional<PlaceInput> where, List<BrandShare> shares) {
-        return new Movement(procedure, act, where, shares, "", "", false);
+        return new Movement(procedure, act, where, shares, "", "", false, Optional.empty());
     }
 
     public static Movement ofEachItem(String act, Optional<PlaceInput> where, List<BrandShare> shares) {
-        return new Movement(Procedure.PLAIN, act, where, shares, "", "", true);
+        return new Movement(Procedure.PLAIN, act, where, shares, "", "", true, Optional.empty());
     }
 
     Movement to(String party) {
-        return new Movement(procedure, act, where, shares, around, party, itemByItem);
+        return new Movement(procedure, act, where, shares, around, party, itemByItem, day);
+    }
+
+    Movement on(Optional<LocalDate> sold) {
+        return new Movement(procedure, act, where, shares, around, addressee, itemByItem, sold);
     }
 }

@@ -17,6 +17,15 @@ sealed interface MovementPlan {
 
     record Refused(List<Refusal> refusals) implements MovementPlan {}
 
+    /** What the transaction does; a refused plan writes nothing. */
+    default Function<Session, Recorded> writer() {
+        return switch (this) {
+            case Ready ready -> ready.write();
+            case Deferred deferred -> deferred.prepare().get().write();
+            case Refused refused -> session -> new Recorded.NotRecorded(refused.refusals());
+        };
+    }
+
     static MovementPlan refused(String subject, String code) {
         return new Refused(List.of(new Refusal(subject, code)));
     }

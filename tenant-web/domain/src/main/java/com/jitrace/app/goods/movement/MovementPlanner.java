@@ -1,5 +1,19 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.FillCases;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseRange;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.TransferGoods;
+import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -40,6 +54,8 @@ class MovementPlanner {
         return switch (command) {
             case ReleaseGoods release -> items.release(who, release);
             case ReleaseRange release -> items.release(who, release);
+            case NameLot name -> items.nameLot(who, name);
+            case TransferGoods transfer -> shipments.transfer(who, transfer);
             case ShipGoods ship -> shipments.ship(who, ship);
             case ReceiveGoods receive -> items.receive(who, receive);
             case SellGoods sell -> items.sell(who, sell);
@@ -67,6 +83,8 @@ class MovementPlanner {
             case ReleaseGoods release -> BRANDS;
             case ReleaseRange release -> BRANDS;
             case ReleaseAndPackGoods both -> BRANDS;
+            case NameLot name -> BRANDS;
+            case TransferGoods transfer -> TRADERS_AND_SUPPLIERS;
             case SellGoods sell -> TRADERS;
             case ReturnGoods back -> TRADERS;
             case UnpackGoods unpack -> TRADERS;

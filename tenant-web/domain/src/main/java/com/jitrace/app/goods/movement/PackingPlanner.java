@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -90,7 +92,14 @@ class PackingPlanner {
                     named, Sscc.isMeant(named) && Sscc.read(named).isEmpty() ? code(named) : "capture.unknown-unit");
         }
         Movement step = new Movement(
-                Movement.Procedure.PLAIN, target.act(), where, resolved.shares(), known.orElse(""), "", false);
+                Movement.Procedure.PLAIN,
+                target.act(),
+                where,
+                resolved.shares(),
+                known.orElse(""),
+                "",
+                false,
+                Optional.empty());
         List<BrandShare> unreleased = target.release() ? unreleased(who, step) : List.of();
         List<Refusal> refusals = unreleased.isEmpty()
                 ? rules.firstRefusals(who.organisation(), step)

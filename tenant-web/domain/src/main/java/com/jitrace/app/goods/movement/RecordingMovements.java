@@ -1,6 +1,9 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.NotingAttempts;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -55,7 +58,7 @@ public class RecordingMovements {
         SignedIn who = unitOfWork.user();
         MovementPlan plan = planner.plan(who, command);
         if (!(plan instanceof MovementPlan.Refused refused)) {
-            return unitOfWork.inDatabaseOf(who.organisation(), writer(plan));
+            return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
         }
         if (command instanceof SellGoods sale) {
             attempts.note(who.organisation(), "sell", sale.where().region(), refused.refusals());
@@ -99,7 +102,7 @@ public class RecordingMovements {
      */
     public <T> T record(MovementList.Checked list, BiFunction<Session, Supplier<Recorded>, T> transaction) {
         SignedIn who = userOf(list);
-        Function<Session, Recorded> write = writer(listPlanner.plan(who, list));
+        Function<Session, Recorded> write = listPlanner.plan(who, list).writer();
         return unitOfWork.inDatabaseOf(
                 who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
     }
@@ -111,13 +114,5 @@ public class RecordingMovements {
             throw new IllegalArgumentException("the list was checked for another organisation");
         }
         return who;
-    }
-
-    private static Function<Session, Recorded> writer(MovementPlan plan) {
-        return switch (plan) {
-            case MovementPlan.Ready ready -> ready.write();
-            case MovementPlan.Deferred deferred -> deferred.prepare().get().write();
-            case MovementPlan.Refused refused -> session -> new Recorded.NotRecorded(refused.refusals());
-        };
     }
 }

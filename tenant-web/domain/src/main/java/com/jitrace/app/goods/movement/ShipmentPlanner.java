@@ -1,7 +1,10 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.ResolvedSelection;
@@ -9,12 +12,14 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Receive;
 import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 
-/** Plans shipments. */
+/** Plans shipments to others, and transfers between an organisation's sites. */
 @ApplicationScoped
 class ShipmentPlanner {
     private static final String SHIP = "ship";
@@ -59,6 +64,31 @@ class ShipmentPlanner {
                 yield plan(who, command, whole, refusals(self, command, whole));
             }
         };
+    }
+
+    MovementPlan transfer(SignedIn who, TransferGoods command) {
+        Optional<PlaceInput> where = Optional.of(command.to());
+        ResolvedSelection goods = resolver.inPortions(who.organisation(), command.goods());
+        List<Refusal> refusals = !goods.refusals().isEmpty()
+                ? goods.refusals()
+                : goods.shares().stream()
+                        .flatMap(share -> rules
+                                .firstRefusals(
+                                        who.organisation(),
+                                        Movement.of(SHIP, where, List.of(share))
+                                                .to(share.party().id()))
+                                .stream())
+                        .toList();
+        return MovementPlan.unless(
+                refusals,
+                session -> recording.write(
+                        session,
+                        who,
+                        recording.now(SHIP, where),
+                        goods.shares(),
+                        (share, details) -> List.of(
+                                new Ship(share.goods(), share.party().id(), details),
+                                new Receive(share.goods(), details))));
     }
 
     private List<Refusal> refusals(OrganisationId self, ShipGoods command, List<BrandShare> shares) {

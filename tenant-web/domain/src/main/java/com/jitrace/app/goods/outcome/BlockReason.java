@@ -31,6 +31,10 @@ public enum BlockReason {
     RECALLED,
     /** They are recalled, and are to be shipped to somebody from whom they did not come. */
     ONLY_BACK,
+    /** Their lot has expired. */
+    EXPIRED,
+    /** They are to get another lot, and their present one is recalled. */
+    LOT_RECALLED,
     /** They were returned after the time of the sale that is to be recorded. */
     RETURNED_LATER,
     /** Their receiver reported them as damaged. */

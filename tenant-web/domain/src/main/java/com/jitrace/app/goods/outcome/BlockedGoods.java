@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * An obstacle for a step with some goods.
  *
- * @param other a party's id, a unit or the reason of a recall, for the message; or ""
+ * @param other a party's id, a unit, the day of expiry or the reason of a recall, for the message; or ""
  * @param remedy what to do with recalled goods, or ""
  */
 public record BlockedGoods(BlockReason why, NamedGoods goods, String other, String remedy) {

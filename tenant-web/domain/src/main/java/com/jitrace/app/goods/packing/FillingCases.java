@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.movement.FillCases;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.FillCases;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;

@@ -1,14 +1,13 @@
 package com.jitrace.app.goods.recording;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Place;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -28,7 +27,7 @@ class DetailsFactory {
     Optional<Details> of(Session session, Recording.Event act, BrandShare share) {
         Details details = Details.none().withAt(act.at());
         if (act.where().isPresent()) {
-            details = details.withPlace(place(session, act.where().get(), act.at()));
+            details = details.withPlace(place(session, act.where().get(), act));
         }
         if (share.own()) {
             return Optional.of(details);
@@ -36,16 +35,16 @@ class DetailsFactory {
         return authorisations.best(session, act.name(), act.where(), share).map(details::withAuth);
     }
 
-    private Place place(Session session, PlaceInput where, long at) {
+    /** Without a commitment a sale has the day of UTC (docs/spec/proof.md), so it gets one whenever its own day is another. */
+    private Place place(Session session, PlaceInput where, Recording.Event act) {
         Place coarse = Place.of(where.region());
-        if (where.city().isEmpty()) {
+        LocalDate day = TimeZones.day(act.at(), where.region());
+        if (where.city().isEmpty() && (!act.name().equals("sell") || day.equals(TimeZones.day(act.at(), "")))) {
             return coarse;
         }
-        String day =
-                LocalDate.ofInstant(Instant.ofEpochMilli(at), ZoneOffset.UTC).toString();
         return new Place(
                 coarse.country(),
                 coarse.region(),
-                Optional.of(commitments.createCommitment(session, where.content(day))));
+                Optional.of(commitments.createCommitment(session, where.content(day.toString()))));
     }
 }

@@ -2,25 +2,44 @@ package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 
-/** Remembers where the signed-in person last recorded goods, so that forms can begin with it. */
+/** Knows where the signed-in person works or last recorded goods, so that forms can begin with it. */
 @ApplicationScoped
 public class LastPlaces {
     private final Databases databases;
     private final CurrentUser user;
 
+    private final Sites sites;
+
     @Inject
-    LastPlaces(Databases databases, CurrentUser user) {
+    LastPlaces(Databases databases, CurrentUser user, Sites sites) {
+        this.sites = sites;
         this.databases = databases;
         this.user = user;
     }
 
+    /** The place of the site at which the person works. */
+    public Optional<PlaceInput> ofOwnSite() {
+        return sites.of(user.required()).map(PlaceInput::of);
+    }
+
+    /** The place of one of the organisation's open sites, by its id or GLN. */
+    public Optional<PlaceInput> ofSite(String named) {
+        return sites.open(user.required().organisation(), named).map(PlaceInput::of);
+    }
+
+    /** The place of the person's site; without one, the place that was kept. */
     public Optional<PlaceInput> last() {
+        return ofOwnSite().or(this::kept);
+    }
+
+    private Optional<PlaceInput> kept() {
         SignedIn who = user.required();
         return databases
                 .of(

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.recording;
 
+import com.jitrace.app.organisation.site.Site;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,7 +26,11 @@ public record PlaceInput(String region, String city) {
                 : Optional.empty();
     }
 
-    /** The value for the commitment: the city and the day (UTC). */
+    public static PlaceInput of(Site site) {
+        return new PlaceInput(site.region(), site.city());
+    }
+
+    /** The value for the commitment: the city, and the day there. */
     CanonicalJson content(String day) {
         return CanonicalJson.EMPTY.with("city", city).with("day", day);
     }

@@ -127,7 +127,7 @@ public class Recording {
         }
         for (BrandShare part : parts) {
             Details details = Objects.requireNonNull(entries.detailsByKey.get(DetailsKey.of(act, part)));
-            List<Statement> statements = new ArrayList<>(offItsPallet(entries, act.name(), part, details));
+            List<Statement> statements = new ArrayList<>(offItsPallet(session, entries, act, part));
             statements.addAll(factory.statements(part, details));
             entries.byParty
                     .computeIfAbsent(part.party().id(), party -> new Portions())
@@ -147,15 +147,18 @@ public class Recording {
     }
 
     /** Takes a case off its pallet before the case is shipped alone. */
-    private static List<Statement> offItsPallet(Entries entries, String act, BrandShare share, Details details) {
-        if (!act.equals("ship") || !share.own() || !(share.goods() instanceof Goods.OfUnit unit)) {
+    private List<Statement> offItsPallet(Session session, Entries entries, Event act, BrandShare share) {
+        if (!act.name().equals("ship") || !(share.goods() instanceof Goods.OfUnit unit)) {
             return List.of();
         }
         return entries.outlook
                 .flatMap(outlook -> outlook.goods().unit(unit.unit()))
                 .map(ExpectedGoods.UnitState::inside)
                 .filter(around -> !around.isEmpty())
-                .<List<Statement>>map(around -> List.of(new Unpack(around, Packing.Contents.of(unit.unit()), details)))
+                .flatMap(around -> detailsFactory
+                        .of(session, new Event("unpack", act.where(), act.at()), share)
+                        .<List<Statement>>map(
+                                details -> List.of(new Unpack(around, Packing.Contents.of(unit.unit()), details))))
                 .orElse(List.of());
     }
 

@@ -58,7 +58,10 @@ public record GoodsFilter(String text, String product, String holder, String pla
             case CURRENT -> Sql.of("status IN ('issued', 'released')");
             case ISSUED -> Sql.of("status = 'issued'");
             case STOCK -> Sql.of("status = 'released' AND addressee = ''");
-            case INCOMING -> Sql.of("addressee IN (?) AND custodian <> addressee", names.ownParties());
+            case INCOMING ->
+                Sql.of(
+                        "addressee IN (?) AND (custodian <> addressee OR NOT EXISTS (SELECT 1 FROM receiving_part gated WHERE gated.ref = rm_holding.ref))",
+                        names.ownParties());
             case WAY -> Sql.of("addressee <> ''");
             case LATE -> Sql.of("due BETWEEN 1 AND ?", now);
             case SOLD -> Sql.of("status = 'sold'");

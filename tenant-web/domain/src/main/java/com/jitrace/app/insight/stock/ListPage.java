@@ -3,6 +3,7 @@ package com.jitrace.app.insight.stock;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.hibernate.Session;
 
 /**
@@ -31,6 +32,12 @@ public record ListPage<T>(List<T> rows, int number, long total) {
         int number = Math.clamp(wanted, 1, pages(all.size()));
         return new ListPage<>(
                 all.stream().skip((number - 1L) * ROWS_MAX).limit(ROWS_MAX).toList(), number, all.size());
+    }
+
+    /** @param from reads a page's rows from an offset on */
+    public static <T> ListPage<T> of(long total, int wanted, IntFunction<List<T>> from) {
+        int number = Math.clamp(wanted, 1, pages(total));
+        return new ListPage<>(from.apply((number - 1) * ROWS_MAX), number, total);
     }
 
     private static int pages(long total) {

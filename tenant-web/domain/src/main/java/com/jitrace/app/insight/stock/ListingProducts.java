@@ -50,7 +50,8 @@ public class ListingProducts {
 
     /** @param text part of a name or GTIN, or "" */
     public ListPage<ProductRow> products(String text, int number) {
-        Sql source = Sql.of("product p WHERE ?", Sql.of("TRUE").andIf(!text.isEmpty(), "?", KnownNames.named(text)));
+        Sql source = Sql.of(
+                "product p WHERE ?", Sql.of("p.withdrawn = 0").andIf(!text.isEmpty(), "?", KnownNames.named(text)));
         return read(session -> ListPage.read(
                 session,
                 source,
@@ -81,9 +82,9 @@ public class ListingProducts {
                 .toList();
     }
 
-    /** Every product, by name. */
+    /** Every product that is not withdrawn, by name. */
     public List<ProductName> names() {
-        return read(session -> Sql.of("SELECT id, gtin, name FROM product ORDER BY name, id")
+        return read(session -> Sql.of("SELECT id, gtin, name FROM product WHERE withdrawn = 0 ORDER BY name, id")
                 .list(session, row -> new ProductName(row.getString(1), row.getString(2), row.getString(3))));
     }
 

@@ -109,6 +109,21 @@ public class Invitations {
         return token;
     }
 
+    /** A new link for the first person of an organisation that has no account yet, if somebody of the caller's organisation made the old one. */
+    public Optional<String> renewFirst(OrganisationId organisation, SignedIn by) {
+        return databases.control(session -> session.createQuery(
+                        "from Invitation i where i.organisationId = :organisation order by i.createdAt",
+                        Invitation.class)
+                .setParameter("organisation", organisation.value())
+                .setMaxResults(1)
+                .uniqueResultOptional()
+                .filter(first -> Team.all(session, organisation).isEmpty())
+                .filter(first -> Optional.ofNullable(session.find(Account.class, first.createdBy()))
+                        .filter(maker -> maker.organisationId().equals(by.organisationId()))
+                        .isPresent())
+                .map(first -> add(session, organisation, first.guest(), by.accountId(), old -> true)));
+    }
+
     /** Ends the open invitations for this name, except the installation's own; false when there is none. */
     boolean withdraw(OrganisationId organisation, String login) {
         return databases.control(session -> {

@@ -49,7 +49,10 @@ public class SecurityEvent {
         CASE_DECIDED,
         CODE_MARKED,
         GATE_OPENED,
-        GATE_CLOSED
+        GATE_CLOSED,
+        SITE,
+        PARTNER_ADMITTED,
+        PARTNERSHIP_ENDED
     }
 
     static final int TEXT_CHARACTERS_MAX = 120;

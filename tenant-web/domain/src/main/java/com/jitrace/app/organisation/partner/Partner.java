@@ -12,12 +12,14 @@ public class Partner {
     private String partyId;
 
     private String name;
+    private String parent;
     private long createdAt;
 
     @SuppressWarnings("NullAway.Init")
     protected Partner() {}
 
-    Partner(String partyId, String name, long createdAt) {
+    Partner(String partyId, String name, String parent, long createdAt) {
+        this.parent = parent;
         this.partyId = partyId;
         this.name = name;
         this.createdAt = createdAt;
@@ -29,6 +31,11 @@ public class Partner {
 
     public String name() {
         return name;
+    }
+
+    /** The party of the partner that admitted it; "" when the brand or the operators did. */
+    public String parent() {
+        return parent;
     }
 
     public long createdAt() {

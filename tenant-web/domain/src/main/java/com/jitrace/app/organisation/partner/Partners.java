@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** A brand's directory of its partners. */
@@ -63,13 +65,26 @@ public class Partners {
                         .toList());
     }
 
-    /** All to whom an organisation can ship: its own partners, and those that its brands let it see. */
+    /** All to whom an organisation can ship: its own partners, its brands, and the partners that those let it see. */
     public List<Addressee> addressees(OrganisationId self) {
         return organisations.parties(self).stream()
-                .map(Party::tenant)
-                .flatMap(brand -> brand.equals(self)
-                        ? all(self).stream().map(partner -> new Addressee(partner.partyId(), partner.name()))
-                        : addressees(self, brand).stream())
+                .flatMap(party -> receivers(self, party.tenant()).stream())
+                .toList();
+    }
+
+    /** The same for the goods of one brand. */
+    public List<Addressee> receivers(OrganisationId self, OrganisationId brand) {
+        if (brand.equals(self)) {
+            return all(self).stream()
+                    .map(partner -> new Addressee(partner.partyId(), partner.name()))
+                    .toList();
+        }
+        return Stream.concat(
+                        addressees(self, brand).stream(),
+                        organisations
+                                .find(brand)
+                                .map(found -> new Addressee(organisations.brandParty(brand), found.name()))
+                                .stream())
                 .toList();
     }
 
@@ -81,6 +96,7 @@ public class Partners {
                 .filter(to -> to.tenant().equals(brand) && !organisations.hasEnded(to.organisation()))
                 .filter(to -> from.organisation().equals(brand)
                         || to.organisation().equals(brand)
+                        || to.id().equals(from.id())
                         || databases.of(
                                 brand,
                                 session -> seen(session, from.id()).contains(toParty)
@@ -88,21 +104,22 @@ public class Partners {
                 .isPresent();
     }
 
-    /** The parties that a partner can see as addressees. */
+    /** The parties that a partner can see as addressees: those that the brand chose, the one above it and those below it. */
     public Set<String> seen(Session session, String partyId) {
-        return session
-                .createQuery("from VisiblePartner v where v.id.partyId = :party", VisiblePartner.class)
-                .setParameter("party", partyId)
-                .list()
-                .stream()
-                .map(VisiblePartner::seesPartyId)
-                .collect(Collectors.toSet());
+        return Set.copyOf(Sql.of(
+                        "SELECT sees_party_id FROM partner_addressee WHERE party_id = ? UNION SELECT party_id FROM partner WHERE parent = ?"
+                                + " UNION SELECT parent FROM partner WHERE party_id = ? AND parent <> ''",
+                        partyId,
+                        partyId,
+                        partyId)
+                .texts(session));
     }
 
-    public void add(OrganisationId brand, String partyId, String name, long now) {
+    /** @param parent the party of the partner that admitted it, or "" */
+    public void add(OrganisationId brand, String partyId, String name, String parent, long now) {
         databases.of(brand, session -> {
             if (session.find(Partner.class, partyId) == null) {
-                session.persist(new Partner(partyId, name, now));
+                session.persist(new Partner(partyId, name, parent, now));
             }
             return true;
         });

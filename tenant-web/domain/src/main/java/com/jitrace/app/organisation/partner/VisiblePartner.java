@@ -27,10 +27,6 @@ public class VisiblePartner {
         this.createdAt = createdAt;
     }
 
-    String seesPartyId() {
-        return id.seesPartyId();
-    }
-
     long createdAt() {
         return createdAt;
     }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param refusals why it cannot be built, each with the key of a text that says what to do
  */
 public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
+    /** Only its brand works on a sold item. */
+    static final String SOLD = "assembly.item-sold";
+
     /**
      * One part number.
      *
@@ -131,6 +134,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
             case ItemState.RELEASED ->
                 !item.held() ? "assembly.item-not-here" : item.state().unit().isEmpty() ? "" : "assembly.item-packed";
             case ItemState.ISSUED -> "assembly.item-not-commissioned";
+            case ItemState.SOLD -> SOLD;
             default -> "assembly.item-not-here";
         };
         return code.isEmpty() ? Optional.empty() : Optional.of(new Refusal(item.code(), code));

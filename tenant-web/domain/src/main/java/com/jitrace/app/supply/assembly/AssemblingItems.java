@@ -109,7 +109,9 @@ public class AssemblingItems {
                             .and(byCode)
                             .and(picked.refusals())
                             .and(heldBack(bench));
-                    return isMadeNow(item) ? built.without("assembly.item-not-commissioned") : built;
+                    return isMadeNow(item)
+                            ? built.without("assembly.item-not-commissioned")
+                            : built.without(AsBuilt.SOLD);
                 })
                 .orElseGet(() -> AsBuilt.withoutBill(bench));
     }
@@ -185,9 +187,7 @@ public class AssemblingItems {
         AssemblySnapshot bench = look(picked);
         List<Refusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());
-        bench.item()
-                .filter(item -> !item.held() || !item.state().status().equals(ItemState.RELEASED))
-                .ifPresent(item -> refusals.add(new Refusal(item.code(), "assembly.item-not-here")));
+        bench.item().flatMap(this::againstRework).ifPresent(refusals::add);
         bench.parts().stream()
                 .filter(part -> part.state().status().equals(ItemState.RELEASED) && part.held())
                 .forEach(part -> refusals.add(new Refusal(part.code(), "assembly.not-inside")));
@@ -205,6 +205,16 @@ public class AssemblingItems {
                                         bench.item().stream().toList())),
                         where)
                 : new Recorded.NotRecorded(refusals);
+    }
+
+    private Optional<Refusal> againstRework(AssemblySnapshot.Piece item) {
+        boolean sold = item.state().status().equals(ItemState.SOLD);
+        boolean possible = sold
+                ? item.brand().equals(unitOfWork.user().organisation())
+                : item.held() && item.state().status().equals(ItemState.RELEASED);
+        return possible
+                ? Optional.empty()
+                : Optional.of(new Refusal(item.code(), sold ? AsBuilt.SOLD : "assembly.item-not-here"));
     }
 
     private Consumer<Session> step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.goods.movement.ReceiveGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;

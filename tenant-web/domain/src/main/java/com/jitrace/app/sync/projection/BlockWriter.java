@@ -11,6 +11,7 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Building;
 import com.jitrace.chain.entry.Declaration;
@@ -41,6 +42,7 @@ import com.jitrace.chain.entry.ValidatorChange;
 import com.jitrace.chain.gateway.CertifiedBlock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Writes those parts of one certified block that an organisation may see into its read model. */
@@ -104,7 +106,7 @@ final class BlockWriter {
         switch (governed) {
             case Party party -> {
                 journal.seen().about(party.party());
-                writeParty(party, author);
+                writeParty(party.party(), party.kind(), party.name(), author);
             }
             case Licence licence -> {
                 journal.seen().about(licence.licence());
@@ -142,6 +144,10 @@ final class BlockWriter {
                 seen.addressedTo(issue.brand());
                 writeIssue(issue, line.leaf());
             }
+            case Admit admit -> {
+                seen.about(admit.party());
+                writeParty(admit.party(), "partner", Optional.empty(), line.author());
+            }
             case KeyVeto veto -> readFromTheChainOnly();
         }
     }
@@ -156,6 +162,21 @@ final class BlockWriter {
             known.revoke(block.time());
             seen.concerned();
             seen.about(revoke.auth());
+        }
+        revokeBelow(revoke.auth(), seen);
+    }
+
+    /** A partner of the second tier knows only the id of the authorisation above its own. */
+    private void revokeBelow(String parent, SeenOfEntry seen) {
+        for (CertifiedAuthorisation below : session.createQuery(
+                        "from CertifiedAuthorisation a where a.parent = :parent and a.revokedAt = 0",
+                        CertifiedAuthorisation.class)
+                .setParameter("parent", parent)
+                .list()) {
+            below.revoke(block.time());
+            seen.concerned();
+            seen.about(parent);
+            revokeBelow(below.id(), seen);
         }
     }
 
@@ -181,12 +202,11 @@ final class BlockWriter {
         }
     }
 
-    private void writeParty(Party party, String author) {
-        boolean mine = slice.own().contains(party.party()) || slice.partners().contains(party.party());
+    private void writeParty(String party, String kind, Optional<String> name, String author) {
+        boolean mine = slice.own().contains(party) || slice.partners().contains(party);
         if ((mine || slice.own().contains(author))
-                && model.party(session, party.party()).isEmpty()) {
-            session.persist(
-                    new CertifiedParty(party.party(), party.kind(), party.name().orElse(null), block.height()));
+                && model.party(session, party).isEmpty()) {
+            session.persist(new CertifiedParty(party, kind, name.orElse(null), block.height()));
         }
     }
 
@@ -219,14 +239,15 @@ final class BlockWriter {
         boolean passedOn = slice.partners().contains(author) && slice.partners().contains(given.to());
         if (slice.own().contains(author) || slice.own().contains(given.to()) || passedOn) {
             session.persist(new CertifiedAuthorisation(
-                    given.auth(),
-                    author,
-                    given.to(),
-                    given.acts().stream().map(Act::written).toList(),
-                    given.products(),
-                    given.regions(),
-                    given.from(),
-                    given.until()));
+                            given.auth(),
+                            author,
+                            given.to(),
+                            given.acts().stream().map(Act::written).toList(),
+                            given.products(),
+                            given.regions(),
+                            given.from(),
+                            given.until())
+                    .below(given.parent().orElse("")));
         }
     }
 

@@ -24,13 +24,14 @@ final class Journal {
     /**
      * What an entry does, without the goods.
      *
+     * @param from the custodian in whose place a brand ships, or ""
      * @param to the addressee, or ""
      * @param packing the unit named by a packing entry, or ""
      * @param ownerKey the key named by an entry about ownership, or ""
      */
-    record Step(String act, String to, String packing, String ownerKey, Details details) {
+    record Step(String act, String from, String to, String packing, String ownerKey, Details details) {
         Step(String act, String to, String packing, Details details) {
-            this(act, to, packing, "", details);
+            this(act, "", to, packing, "", details);
         }
 
         static Step of(String act, Details details) {
@@ -127,6 +128,7 @@ final class Journal {
         return new ItemEvent(id, ref, run.first(), run.last(), step.act(), line.author(), step.to())
                 .of(line.entry(), step.packing(), via)
                 .naming(step.ownerKey())
+                .inPlaceOf(step.from())
                 .found(run.state())
                 .at(circumstances, line.height(), line.time());
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Commission;
@@ -32,7 +33,8 @@ final class MovementWriter {
     void write(Movement movement) {
         String to = movement instanceof Ship ship ? ship.to() : "";
         journal.seen().addressedTo(to);
-        Journal.Step step = new Journal.Step(movement.type(), to, "", movement.details());
+        String from = movement instanceof Ship ship ? ship.from().orElse("") : "";
+        Journal.Step step = new Journal.Step(movement.type(), from, to, "", "", movement.details());
         if (movement.goods() instanceof Goods.OfUnit goods) {
             PackedUnit unit = journal.units().find(goods.unit()).orElseThrow();
             if (movement instanceof Correct correct) {
@@ -81,7 +83,7 @@ final class MovementWriter {
                 released(state, author, step).withLot(commission.lot().orElse(""));
             case Ship ship ->
                 state.withStatus(ItemState.RELEASED)
-                        .withCustodian(author)
+                        .withCustodian(ship.from().orElse(author))
                         .withAddressee(ship.to())
                         .withUnit("");
             case Receive receive -> released(state, author, step).withAddressee("");
@@ -96,6 +98,7 @@ final class MovementWriter {
             case Destroy destroy ->
                 state.withStatus(ItemState.DESTROYED).withAddressee("").withUnit("");
             case Observe observe -> state;
+            case AssignLot assignment -> state.withLot(assignment.lot());
             case Correct correct -> throw new IllegalStateException("a correction restores an earlier state");
         };
     }

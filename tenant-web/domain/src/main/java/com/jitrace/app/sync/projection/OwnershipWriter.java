@@ -25,7 +25,7 @@ final class OwnershipWriter {
     void write(Ownership ownership) {
         ItemName item = ownership.item();
         journal.items(
-                new Journal.Step(ownership.type(), "", "", key(ownership), Details.none()),
+                new Journal.Step(ownership.type(), "", "", "", key(ownership), Details.none()),
                 "",
                 item.batch(),
                 List.of(new Run.Span(item.index(), item.index())),

@@ -26,6 +26,7 @@ public class CertifiedAuthorisation {
     private long until;
 
     private long revokedAt;
+    private String parent = "";
 
     @SuppressWarnings("NullAway.Init")
     protected CertifiedAuthorisation() {}
@@ -47,6 +48,17 @@ public class CertifiedAuthorisation {
         this.regions = String.join(" ", regions);
         this.from = from;
         this.until = until;
+    }
+
+    /** Marks it as a part of another authorisation, with which it ends. */
+    public CertifiedAuthorisation below(String authorisation) {
+        parent = authorisation;
+        return this;
+    }
+
+    /** The id of the authorisation that was passed on, or "". */
+    public String parent() {
+        return parent;
     }
 
     public String id() {
@@ -99,6 +111,11 @@ public class CertifiedAuthorisation {
     /** Whether it allows an act at a time. This is a check for the user's sake; the validators decide, as of the time of the block. */
     public boolean allows(String act, long time) {
         return !revoked() && from <= time && time <= until && acts().contains(act);
+    }
+
+    /** Whether it is neither revoked nor over at this time; it may begin later. */
+    public boolean lasts(long time) {
+        return !revoked() && time <= until;
     }
 
     public boolean covers(String product) {

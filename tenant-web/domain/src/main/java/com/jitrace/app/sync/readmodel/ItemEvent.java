@@ -37,6 +37,7 @@ public class ItemEvent {
     private String packedIn;
     private String viaUnit;
     private String ownerKey = "";
+    private String fromParty = "";
     private String priorStatus;
     private String priorCustodian;
     private String priorAddressee;
@@ -164,22 +165,33 @@ public class ItemEvent {
         return author;
     }
 
-    /** Whether it is a shipment to its own author, with which a gate keeps parts of an opened unit out of the stock. */
-    public boolean isKeptAtGate() {
-        return act.equals("ship") && author.equals(toParty);
+    /** Sets the custodian in whose place the brand shipped the items. */
+    public ItemEvent inPlaceOf(String custodian) {
+        fromParty = custodian;
+        return this;
     }
 
-    /**
-     * Whether it ships back what the step before it received, in the same signed batch. The earlier holder is the sender, or the author itself for a
-     * part that was {@link #isKeptAtGate kept at the gate}.
-     */
-    public boolean refuses(ItemEvent before) {
+    /** Of a shipment, the party from which the items leave: its author, unless the brand took them back or handed them on. */
+    public String sender() {
+        return fromParty.isEmpty() ? author : fromParty;
+    }
+
+    /** Whether it is a shipment to its own sender: between two sites, or of parts that a gate keeps out of the stock. */
+    public boolean isToItself() {
+        return act.equals("ship") && sender().equals(toParty);
+    }
+
+    /** Whether it is the receipt that the same signed batch has before this step. */
+    public boolean followsReceipt(ItemEvent before) {
         String batch = entry.substring(0, entry.indexOf(':') + 1);
+        return before.act.equals("receive") && !batch.isEmpty() && before.entry.startsWith(batch);
+    }
+
+    /** Whether it ships back what the step before it received. The earlier holder is the sender, or the author itself for a part that was kept at the gate. */
+    public boolean refuses(ItemEvent before) {
         return act.equals("ship")
-                && before.act.equals("receive")
-                && !isKeptAtGate()
-                && !batch.isEmpty()
-                && before.entry.startsWith(batch)
+                && !isToItself()
+                && followsReceipt(before)
                 && List.of(toParty, author).contains(before.priorCustodian);
     }
 

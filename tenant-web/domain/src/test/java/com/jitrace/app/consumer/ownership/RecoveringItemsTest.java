@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.leaving.EndingOrganisation;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.ClosingOrganisations;

@@ -13,7 +13,7 @@ import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.tenancy.Databases;

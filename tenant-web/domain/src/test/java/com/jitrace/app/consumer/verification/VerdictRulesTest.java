@@ -14,6 +14,7 @@ import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -277,6 +278,7 @@ class VerdictRulesTest {
                 territories.wayOf(state, journey, missing),
                 territories.markets(),
                 history,
+                ItemLabel.NONE,
                 record);
         return VerdictRules.of(facts, Optional.of(region).filter(r -> !r.isEmpty()));
     }
@@ -284,6 +286,6 @@ class VerdictRulesTest {
     private static Verdict.Step step(String act, String region) {
         ItemEvent event = new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 9, act, "p", "")
                 .at(new ItemEvent.Circumstances(0, region.isEmpty() ? "" : region.substring(0, 2), region, ""), 1, 1);
-        return new Verdict.Step(event, "", true);
+        return new Verdict.Step(event, "", true, LocalDate.EPOCH);
     }
 }

@@ -6,7 +6,7 @@ import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;

@@ -93,8 +93,10 @@ class CustodyCheckTest {
         know(0, 9, heldBy(BRAND).withUnit(CASE));
         assertThat(brand("sell", 0, 0)).containsExactly("T2B75/0 UNDER_WAY " + SHOP);
         assertThat(shop("receive", 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
-        assertThat(shop().unit("receive", CASE, "")).map(BlockedGoods::why).contains(BlockReason.PACKED);
-        assertThat(shop().unit("receive", PALLET, "")).isEmpty();
+        assertThat(shop().unit("receive", CASE, "", () -> false))
+                .map(BlockedGoods::why)
+                .contains(BlockReason.PACKED);
+        assertThat(shop().unit("receive", PALLET, "", () -> false)).isEmpty();
         on(SHOP, new Receive(Goods.unit(PALLET), HERE));
         assertThat(shop("sell", 0, 0)).isEmpty();
         assertThat(shop("pack", 0, 0)).containsExactly("T2B75/0 PACKED " + CASE);
@@ -104,18 +106,20 @@ class CustodyCheckTest {
     void aCaseGoesOntoAPalletOnceAndComesOffItThere() {
         know(0, 9, heldBy(BRAND));
         on(BRAND, new Pack(CASE, Packing.Contents.of((Goods.Loose) items(0, 9)), HERE));
-        assertThat(brand().unit("pack", CASE, "")).isEmpty();
+        assertThat(brand().unit("pack", CASE, "", () -> true)).isEmpty();
         on(BRAND, new Pack(PALLET, Packing.Contents.of(CASE), HERE));
-        assertThat(brand().unit("pack", CASE, "")).map(BlockedGoods::other).contains(PALLET);
-        assertThat(brand().unit("ship", CASE, ""))
+        assertThat(brand().unit("pack", CASE, "", () -> true))
+                .map(BlockedGoods::other)
+                .contains(PALLET);
+        assertThat(brand().unit("ship", CASE, "", () -> true))
                 .as("a brand's case comes off its pallet first")
                 .isEmpty();
-        assertThat(brand().unit("unpack", CASE, PALLET)).isEmpty();
+        assertThat(brand().unit("unpack", CASE, PALLET, () -> true)).isEmpty();
         assertThat(brand("unpack", 0, 0))
                 .as("it is in the case, not on the pallet")
                 .containsExactly("T2B75/0 NOT_INSIDE " + PALLET);
         on(BRAND, new Unpack(PALLET, Packing.Contents.of(CASE), HERE));
-        assertThat(brand().unit("pack", CASE, "")).isEmpty();
+        assertThat(brand().unit("pack", CASE, "", () -> true)).isEmpty();
     }
 
     private CustodyCheck brand() {

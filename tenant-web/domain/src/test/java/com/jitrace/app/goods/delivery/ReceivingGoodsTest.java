@@ -2,8 +2,8 @@ package com.jitrace.app.goods.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.PackGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.testing.TestApplication;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReturnGoods;
-import com.jitrace.app.goods.movement.SellGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.nio.charset.StandardCharsets;

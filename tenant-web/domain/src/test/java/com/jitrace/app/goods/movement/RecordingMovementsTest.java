@@ -3,6 +3,8 @@ package com.jitrace.app.goods.movement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.testing.TestApplication;

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.unit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.PackGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;

@@ -3,7 +3,7 @@ package com.jitrace.app.insight.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReturnGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.time.LocalDate;

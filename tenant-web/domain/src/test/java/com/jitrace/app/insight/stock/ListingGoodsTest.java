@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.NotAllowed;

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.movement.PackGoods;
-import com.jitrace.app.goods.movement.ReceiveGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;

@@ -23,8 +23,14 @@ class OnlyWayInTest {
                 .map(owner -> owner.getSimpleName())
                 .collect(Collectors.toSet());
         assertThat(makers)
-                .as("those in goods write through Recording, which asks about the gate")
+                .as(
+                        "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already")
                 .containsExactlyInAnyOrder(
-                        "DecisionLog", "ItemPlanner", "ReceiptEntries", "SettlementMoves", "ListPlanner");
+                        "DecisionLog",
+                        "ItemPlanner",
+                        "ReceiptEntries",
+                        "SettlementMoves",
+                        "ListEntries",
+                        "ShipmentPlanner");
     }
 }

@@ -6,7 +6,7 @@ import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.CorrectRecord;
+import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;

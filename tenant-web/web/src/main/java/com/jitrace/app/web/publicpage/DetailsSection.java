@@ -1,25 +1,35 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.PackTexts;
+import com.jitrace.spi.ProductAttribute;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The details that a brand adds to an item's page: the parts inside, the panels of industry packs, and the vendors. */
+/** The details that a brand adds to an item's page: the parts inside, the panels of industry packs, later changes, and the vendors. */
 public final class DetailsSection {
     private final Verdict verdict;
     private final Texts text;
     private final Wording wording;
     private final List<IndustryPack> packs;
+    private final FindingShops.Shops shops;
 
-    DetailsSection(Verdict verdict, Texts text, Wording wording, List<IndustryPack> packs) {
+    DetailsSection(Verdict verdict, Texts text, Wording wording, List<IndustryPack> packs, FindingShops.Shops shops) {
+        this.shops = shops;
         this.verdict = verdict;
         this.text = text;
         this.wording = wording;
@@ -48,7 +58,7 @@ public final class DetailsSection {
 
     public List<Panel> panels() {
         Map<String, String> attributes =
-                verdict.product().map(ProductData::attributes).orElse(Map.of());
+                verdict.productAsReleased().map(ProductData::attributes).orElse(Map.of());
         return packs.stream()
                 .flatMap(pack -> pack.consumerPanel().map(panel -> panel(pack, panel, attributes)).stream())
                 .filter(panel -> !panel.attributes().isEmpty())
@@ -64,14 +74,75 @@ public final class DetailsSection {
         return new Panel(panel.facelet(), panel.stylesheet(), texts.panelValues(panel, ofPack), texts.all());
     }
 
+    /** What the brand has replaced in the product's data since the item's release, with the present values. */
+    public List<ItemPage.Fact> corrections() {
+        return verdict.label()
+                .asReleased()
+                .flatMap(then -> verdict.product().map(now -> corrections(then, now)))
+                .orElse(List.of());
+    }
+
+    private List<ItemPage.Fact> corrections(ProductData then, ProductData now) {
+        List<ItemPage.Fact> facts = new ArrayList<>();
+        Translation before = then.words(text.language().tag());
+        Translation after = now.words(text.language().tag());
+        addIfChanged(facts, text.say("fact.product"), before.name(), after.name());
+        addIfChanged(facts, text.say("product.field.description"), before.description(), after.description());
+        for (IndustryPack pack : packs) {
+            PackTexts texts = PackTexts.of(pack, text.language().locale());
+            for (ProductAttribute attribute : pack.attributes()) {
+                String key = pack.id() + "." + attribute.id();
+                Function<ProductData, String> shown =
+                        data -> Optional.ofNullable(data.attributes().get(key))
+                                .map(value -> texts.format(attribute, value))
+                                .orElse("");
+                if (pack.consumerPanel()
+                        .filter(panel -> panel.attributeIds().contains(attribute.id()))
+                        .isPresent()) {
+                    addIfChanged(facts, texts.label(attribute), shown.apply(then), shown.apply(now));
+                }
+            }
+        }
+        return facts;
+    }
+
+    private void addIfChanged(List<ItemPage.Fact> facts, String label, String before, String after) {
+        if (!before.equals(after)) {
+            facts.add(new ItemPage.Fact(label, after.isEmpty() ? text.say("page.changed.removed") : after));
+        }
+    }
+
+    /** The vendors that the product names, and then the authorised shops. */
     public List<Seller> sellers() {
-        return verdict.product().map(ProductData::vendors).orElse(List.of()).stream()
-                .map(vendor -> new Seller(
-                        vendor.name(),
-                        vendor.isNationwide()
-                                ? text.say("page.online-shop", Regions.countryName(vendor.region(), text.language()))
-                                : Regions.withCity(vendor.city(), vendor.region(), text.language()),
-                        vendor.link()))
+        return Stream.concat(
+                        verdict.product().map(ProductData::vendors).orElse(List.of()).stream()
+                                .map(vendor -> seller(
+                                        vendor.name(),
+                                        vendor.isNationwide(),
+                                        vendor.region(),
+                                        vendor.city(),
+                                        vendor.link())),
+                        shops.first().stream()
+                                .map(shop -> seller(
+                                        shop.name(),
+                                        shop.kind() == Site.Kind.ONLINE_SHOP,
+                                        shop.region(),
+                                        shop.city(),
+                                        shop.link())))
+                .distinct()
                 .toList();
+    }
+
+    private Seller seller(String name, boolean online, String region, String city, String link) {
+        return new Seller(
+                name,
+                online
+                        ? text.say("page.online-shop", Regions.countryName(region.substring(0, 2), text.language()))
+                        : Regions.withCity(city, region, text.language()),
+                link);
+    }
+
+    public boolean isMoreShops() {
+        return shops.more();
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -31,13 +32,16 @@ public final class ItemPage {
     private final List<IndustryPack> packs;
     private final Optional<PresentingBrand.Shown> words;
     private final BrandColour band;
+    private final FindingShops.Shops shops;
 
     ItemPage(
             Verdict verdict,
             BrandColour band,
             PageRequest asked,
             List<IndustryPack> packs,
-            Optional<PresentingBrand.Shown> words) {
+            Optional<PresentingBrand.Shown> words,
+            FindingShops.Shops shops) {
+        this.shops = shops;
         this.band = band;
         this.verdict = verdict;
         this.text = Texts.in(asked.language());
@@ -115,7 +119,8 @@ public final class ItemPage {
     }
 
     private Optional<Translation> productWords() {
-        return verdict.product().map(sheet -> sheet.words(text.language().tag()));
+        return verdict.productAsReleased()
+                .map(sheet -> sheet.words(text.language().tag()));
     }
 
     public String brandName() {
@@ -247,6 +252,6 @@ public final class ItemPage {
     }
 
     public DetailsSection detailsSection() {
-        return new DetailsSection(verdict, text, wording, packs);
+        return new DetailsSection(verdict, text, wording, packs, shops);
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
@@ -37,14 +38,22 @@ public final class JourneySection {
                 .filter(step -> LEAVES_THE_MAKER.contains(step.event().act()))
                 .findFirst()
                 .ifPresent(step -> {
-                    facts.add(new Fact(
-                            text.say("origin.released"),
-                            wording.day(step.event().blockTime())));
+                    facts.add(new Fact(text.say("origin.released"), wording.day(step.day())));
                     add(
                             facts,
                             "origin.place",
                             Regions.withCity(step.city(), step.event().region(), text.language()));
                     add(facts, "origin.lot", verdict.standing().lot());
+                    LotDays days = verdict.label().days();
+                    add(facts, "origin.made", days.made().map(wording::day).orElse(""));
+                    add(
+                            facts,
+                            "origin.expires",
+                            days.expires().map(wording::day).orElse(""));
+                    add(
+                            facts,
+                            "origin.best-before",
+                            days.bestBefore().map(wording::day).orElse(""));
                     facts.add(new Fact(text.say("origin.by"), wording.author(step)));
                 });
         return facts;
@@ -63,7 +72,7 @@ public final class JourneySection {
             Verdict.Step step = steps.get(i);
             stops.add(new Stop(
                     wording.act(step),
-                    wording.day(step.event().blockTime()),
+                    wording.day(step.day()),
                     Regions.withCity(step.city(), step.event().region(), text.language()),
                     wording.author(step),
                     remark(steps, i).map(text::say).orElse("")));

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.catalogue.BrandColour;
 import com.jitrace.app.goods.catalogue.Packs;
@@ -7,14 +8,16 @@ import com.jitrace.app.goods.catalogue.PresentingBrand;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** Combines a verdict, the brand's own text and the panels of industry packs into a page. */
+/** Combines a verdict, the brand's own text, its shops and the panels of industry packs into a page. */
 @ApplicationScoped
 class PageMaker {
     private final Packs packs;
     private final PresentingBrand presenting;
+    private final FindingShops shops;
 
     @Inject
-    PageMaker(Packs packs, PresentingBrand presenting) {
+    PageMaker(Packs packs, PresentingBrand presenting, FindingShops shops) {
+        this.shops = shops;
         this.packs = packs;
         this.presenting = presenting;
     }
@@ -27,6 +30,7 @@ class PageMaker {
                 packs.all(),
                 verdict.item()
                         .flatMap(item ->
-                                presenting.read(item.brand(), asked.language().tag())));
+                                presenting.read(item.brand(), asked.language().tag())),
+                shops.near(verdict));
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.goods.catalogue.BrandText;
@@ -95,7 +96,8 @@ public class PreviewServlet extends HttpServlet {
                 presenting.colour(),
                 PageRequest.of(address, "", language, name -> null),
                 packs.all(),
-                words(request, who, language));
+                words(request, who, language),
+                FindingShops.Shops.NONE);
         request.setAttribute("page", page);
         request.setAttribute("nonce", request.getAttribute(SecurityFilter.NONCE));
         response.setHeader("Content-Language", language.tag());

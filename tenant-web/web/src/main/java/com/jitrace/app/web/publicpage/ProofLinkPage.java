@@ -24,14 +24,14 @@ public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, Str
     public List<Translation> product() {
         return wording
                 .verdict()
-                .product()
+                .productAsReleased()
                 .map(sheet -> sheet.words(wording.text().language().tag()))
                 .stream()
                 .toList();
     }
 
     public List<String> pictures() {
-        return wording.verdict().product().stream()
+        return wording.verdict().productAsReleased().stream()
                 .flatMap(sheet -> sheet.pictures().stream())
                 .map(hash -> "/media/" + link.item().issued().ref() + "/" + hash + MediaServlet.SMALL + ".jpg")
                 .toList();

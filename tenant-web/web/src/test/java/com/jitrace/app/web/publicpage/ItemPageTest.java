@@ -3,6 +3,8 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.jitrace.app.consumer.verification.FindingShops;
+import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
@@ -262,7 +264,8 @@ class ItemPageTest {
                         BrandColour.PLAIN,
                         asked(Language.ENGLISH, Map.of("compare", step)),
                         List.of(),
-                        Optional.empty())
+                        Optional.empty(),
+                        FindingShops.Shops.NONE)
                 .comparing();
     }
 
@@ -418,7 +421,8 @@ class ItemPageTest {
                 Optional.of(new Verdict.Recall("lot", "L-19", "The cork leaks", "Bring the bottle back.")),
                 "",
                 new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2),
-                new Verdict.Record(5, TIME, TIME + 1_000, List.of()));
+                new Verdict.Record(5, TIME, TIME + 1_000, List.of()),
+                ItemLabel.NONE);
     }
 
     private static Verdict with(Optional<Verdict.Recall> recall, Verdict.Record record, State state) {
@@ -437,7 +441,8 @@ class ItemPageTest {
                 recall,
                 "",
                 verdict.standing(),
-                record);
+                record,
+                ItemLabel.NONE);
     }
 
     private static Verdict withInside(List<ShownPart> inside) {
@@ -456,11 +461,18 @@ class ItemPageTest {
                 verdict.recall(),
                 "",
                 verdict.standing(),
-                verdict.record());
+                verdict.record(),
+                ItemLabel.NONE);
     }
 
     private static ItemPage page(Verdict verdict, Language language) {
-        return new ItemPage(verdict, BrandColour.PLAIN, asked(language, Map.of()), List.of(), Optional.empty());
+        return new ItemPage(
+                verdict,
+                BrandColour.PLAIN,
+                asked(language, Map.of()),
+                List.of(),
+                Optional.empty(),
+                FindingShops.Shops.NONE);
     }
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {

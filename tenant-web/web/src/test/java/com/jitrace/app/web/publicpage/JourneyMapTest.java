@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,8 @@ class JourneyMapTest {
                         new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 9, "ship", "p", "")
                                 .at(new ItemEvent.Circumstances(0, "", region, ""), 1, 1),
                         "",
-                        true))
+                        true,
+                        LocalDate.EPOCH))
                 .toList();
     }
 }

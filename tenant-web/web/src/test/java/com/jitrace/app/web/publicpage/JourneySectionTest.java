@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +21,10 @@ class JourneySectionTest {
     private static Optional<String> remarkOnFirst(String... acts) {
         List<Verdict.Step> steps = Stream.of(acts)
                 .map(act -> new Verdict.Step(
-                        new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 0, act, "a".repeat(32), ""), "", true))
+                        new ItemEvent(new ItemEvent.Id(1, 0), "7F3KQ", 0, 0, act, "a".repeat(32), ""),
+                        "",
+                        true,
+                        LocalDate.EPOCH))
                 .toList();
         return JourneySection.remark(steps, 0);
     }

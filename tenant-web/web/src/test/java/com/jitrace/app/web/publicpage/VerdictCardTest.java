@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -68,6 +69,7 @@ class VerdictCardTest {
                 sample.recall(),
                 sample.place(),
                 sample.standing(),
-                sample.record());
+                sample.record(),
+                ItemLabel.NONE);
     }
 }

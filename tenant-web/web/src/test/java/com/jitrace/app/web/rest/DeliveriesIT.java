@@ -96,6 +96,22 @@ class DeliveriesIT {
         assertThat(RECEIVER.read("units/" + unit).getInt("items")).isEqualTo(5);
     }
 
+    @Test
+    void aLostPalletIsOneReportAndOneDecision() {
+        String first = SENDER.record("packings", wine.items(0, 5)).getString("unit");
+        String second = SENDER.record("packings", wine.items(6, 11)).getString("unit");
+        String pallet = SENDER.record("packings", Body.of("unit", first)).getString("unit");
+        SENDER.record("packings", Body.of("unit", second).and("into", pallet));
+        SHOP.expects(Body.of("unit", pallet));
+
+        RECEIVER.post("receipts", counted(Body.codes().and("missing", List.of(pallet))))
+                .expect(200);
+        assertBothSee("MISSING 0-11 ON_THE_WAY");
+
+        decide(SENDER, 0, "WRITE_OFF");
+        assertThat(List.of(wine.state(0), wine.state(11))).containsOnly("CANCELLED");
+    }
+
     private static Body counted(Body goods) {
         return goods.and("count", true).in("DE-HH");
     }

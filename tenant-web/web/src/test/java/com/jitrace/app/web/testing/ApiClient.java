@@ -108,6 +108,11 @@ public final class ApiClient {
         return send(request(path).header("Content-Type", contentType).POST(BodyPublishers.ofByteArray(file)));
     }
 
+    /** Posts these lines as a CSV file. */
+    public Reply csv(String path, String... lines) {
+        return send("POST", path, "text/csv", String.join("\n", lines));
+    }
+
     private HttpRequest.Builder request(String path) {
         String whole = path.startsWith("/") ? path : TestSite.API + "/" + path;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(TestSite.url() + whole));

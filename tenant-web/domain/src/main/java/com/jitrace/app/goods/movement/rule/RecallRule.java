@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Recalled goods cannot be sold, and are shipped only back: to their brand, their maker, or a party that had them before. */
+/** Recalled goods cannot be sold, and are shipped only back: to their brand, their maker, a party that had them before, or another site of their holder. */
 @ApplicationScoped
 class RecallRule implements MovementRule {
     private final RecalledGoods recalled;
@@ -39,7 +39,9 @@ class RecallRule implements MovementRule {
 
     @Override
     public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("sell") || (act.equals("ship") && procedure == Movement.Procedure.PLAIN);
+        return act.equals("sell")
+                || (act.equals("ship")
+                        && (procedure == Movement.Procedure.PLAIN || procedure == Movement.Procedure.BRAND_ORDER));
     }
 
     @Override
@@ -64,7 +66,9 @@ class RecallRule implements MovementRule {
     }
 
     private Stream<BlockedGoods> goingOn(OrganisationId self, BrandShare share, String addressee) {
-        if (addressee.isEmpty() || !recalled.hasRecalls(share.party().tenant())) {
+        if (addressee.isEmpty()
+                || addressee.equals(share.party().id())
+                || !recalled.hasRecalls(share.party().tenant())) {
             return Stream.empty();
         }
         BrandShare items = share.goods() instanceof Goods.OfUnit ? resolver.opened(self, share) : share;

@@ -40,7 +40,7 @@ public class RecoveriesPage implements WorkWaiting {
     }
 
     public String product(DecidingRecoveries.CaseFile file) {
-        return file.item().verdict().product().map(ProductData::name).orElse("");
+        return file.item().verdict().productAsReleased().map(ProductData::name).orElse("");
     }
 
     /** What speaks for or against the request. */

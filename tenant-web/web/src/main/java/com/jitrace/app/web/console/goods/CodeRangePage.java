@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseRange;
+import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;

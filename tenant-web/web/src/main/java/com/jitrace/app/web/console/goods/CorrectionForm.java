@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.movement.CorrectRecord;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.delivery.DeliveryDecision;
 import com.jitrace.app.goods.delivery.DeliveryState;
 import com.jitrace.app.goods.delivery.ReportedPieces;
 import com.jitrace.app.goods.delivery.SettlingDeliveries;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
@@ -12,10 +14,13 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.io.Serializable;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,21 +54,60 @@ public class DeliveryReportsPage implements Serializable {
         return lines;
     }
 
+    /** One line for each row; it stands for all lines of its {@link #row}. */
     public List<ReportedPieces> open() {
-        return lines().stream().filter(line -> line.state().isOpen()).toList();
+        return firstOfEachRow().filter(line -> line.state().isOpen()).toList();
     }
 
     public List<ReportedPieces> ended() {
-        return lines().stream().filter(line -> !line.state().isOpen()).toList();
+        return firstOfEachRow().filter(line -> !line.state().isOpen()).toList();
+    }
+
+    private Stream<ReportedPieces> firstOfEachRow() {
+        return rows().values().stream().map(List::getFirst);
+    }
+
+    private Map<Object, List<ReportedPieces>> rows() {
+        return lines().stream()
+                .collect(Collectors.groupingBy(DeliveryReportsPage::rowKey, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** What was reported of one pallet or case in one count, and has fared alike, is one row. */
+    private static Object rowKey(ReportedPieces line) {
+        return List.of(
+                line.outermost().isEmpty()
+                        ? line.report() + " " + (line.state().isOpen() ? line.first() : line.state())
+                        : line.outermost(),
+                line.reportedAt(),
+                line.kind(),
+                line.partner(),
+                line.state(),
+                line.askedBack(),
+                line.recording(),
+                line.decisions());
+    }
+
+    private List<ReportedPieces> row(ReportedPieces line) {
+        Object key = rowKey(line);
+        return lines().stream().filter(other -> rowKey(other).equals(key)).toList();
     }
 
     public String what(ReportedPieces line) {
-        return shell.say("delivery.pieces." + line.kind(), line.count());
+        return shell.say(
+                "delivery.pieces." + line.kind(),
+                row(line).stream().mapToInt(ReportedPieces::count).sum());
     }
 
     public String goods(ReportedPieces line) {
-        String product = names.productOf(line.ref());
-        return (product.isEmpty() ? "" : product + " · ") + line.ref() + " " + Numbers.of(line.first(), line.last());
+        List<Pieces.Stretch> all = Pieces.of(row(line).stream()
+                        .map(one -> new Pieces.Stretch(one.ref(), new Run.Span(one.first(), one.last())))
+                        .toList())
+                .stretches();
+        Pieces.Stretch first = all.getFirst();
+        String product = names.productOf(first.ref());
+        return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
+                + Numbers.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
+                + (line.outermost().isEmpty() ? "" : " · " + shell.say("goods.named-unit", line.outermost()));
     }
 
     public String partner(ReportedPieces line) {
@@ -119,13 +163,22 @@ public class DeliveryReportsPage implements Serializable {
     }
 
     private @Nullable String settle(ReportedPieces line, DeliveryDecision decision) {
-        SettlingDeliveries.Settlement outcome = settling.settle(line.report(), decision, Optional.empty());
-        if (outcome instanceof SettlingDeliveries.Settled settled) {
-            return shell.go(
-                    "incoming", "delivery.done." + settled.done(), settled.items(), names.party(line.partner()));
+        int items = 0;
+        DeliveryDecision done = decision;
+        for (String report :
+                row(line).stream().map(ReportedPieces::report).distinct().toList()) {
+            switch (settling.settle(report, decision, Optional.empty())) {
+                case SettlingDeliveries.Settled settled -> {
+                    items += settled.items();
+                    done = settled.done();
+                }
+                case SettlingDeliveries.NotSettled not -> {
+                    lines = null;
+                    return shell.refuse(not.refusal().sentence(shell.text()));
+                }
+            }
         }
-        lines = null;
-        return shell.refuse(((SettlingDeliveries.NotSettled) outcome).refusal().sentence(shell.text()));
+        return shell.go("incoming", "delivery.done." + done, items, names.party(line.partner()));
     }
 
     /** The typed confirmations, by report. */

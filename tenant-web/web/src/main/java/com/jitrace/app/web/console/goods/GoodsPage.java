@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.movement.MovementCommand;
-import com.jitrace.app.goods.movement.PackGoods;
-import com.jitrace.app.goods.movement.ReceiveGoods;
-import com.jitrace.app.goods.movement.ReleaseAndPackGoods;
-import com.jitrace.app.goods.movement.ReleaseGoods;
-import com.jitrace.app.goods.movement.ReleaseRange;
-import com.jitrace.app.goods.movement.ReturnGoods;
-import com.jitrace.app.goods.movement.SellGoods;
-import com.jitrace.app.goods.movement.ShipGoods;
-import com.jitrace.app.goods.movement.UnpackGoods;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReleaseRange;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.Sscc;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.movement.MovementCommand;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;

@@ -11,7 +11,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.List;
@@ -69,10 +68,15 @@ public class Phrases {
     }
 
     public String day(long millis) {
-        return date(LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC));
+        return date(localDay(millis));
     }
 
-    String date(LocalDate date) {
+    /** In the organisation's time zone. */
+    public LocalDate localDay(long millis) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), shell.zone());
+    }
+
+    public String date(LocalDate date) {
         return DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM)
                 .withLocale(shell.locale())
                 .format(date);

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
+import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.security.PageAccess;
@@ -25,33 +26,62 @@ final class Menu {
     private static final Section SETTINGS =
             new Section("settings", "gear", "team", "brand", "thresholds", "gates", "security", "account");
 
+    private static final Set<String> FOR_PARTS =
+            Set.of("parts", "bill", "suppliers", "receive", "aside", "assemble", "gates", "quality");
+
     private Menu() {}
+
+    static boolean isForParts(String page) {
+        return FOR_PARTS.contains(page);
+    }
+
+    /** Whether the page is of use in this person's trade. One that is not can still be opened. */
+    private static boolean isOfUse(String page, SignedIn who, OwnTrade.Profile trade) {
+        boolean brandOrShop =
+                who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) || (trade.shop() && !who.has(Role.SUPPLIER));
+        return switch (page) {
+            case "sell" -> trade.shop();
+            case "tiers" -> who.has(Role.BRAND_ADMIN) || trade.admits();
+            default -> trade.parts() || !brandOrShop || !isForParts(page);
+        };
+    }
 
     private static List<Section> of(Role role) {
         return switch (role) {
             case BRAND_ADMIN, BRAND_USER ->
                 List.of(
                         new Section("overview", "home", "home", "numbers", "flows", "approvals"),
-                        new Section("products", "box", "products", "parts", "bill", "suppliers"),
+                        new Section("products", "box", "products", "lots", "parts", "bill", "suppliers"),
                         new Section("codes", "code", "codes"),
-                        new Section("goods", "truck", "goods", "units", "incoming", "receive", "aside", "assemble"),
-                        new Section("partners", "people", "partners"),
+                        new Section(
+                                "goods",
+                                "truck",
+                                "goods",
+                                "units",
+                                "incoming",
+                                "sites",
+                                "sell",
+                                "receive",
+                                "aside",
+                                "assemble"),
+                        new Section("partners", "people", "partners", "tiers"),
                         new Section(
                                 "alerts", "bell", "alerts", "reports", "recalls", "quality", "recoveries", "trace"));
             case DISTRIBUTOR ->
                 List.of(
                         TODAY,
-                        new Section("goods", "truck", "goods", "units", "incoming", "trace"),
-                        new Section("brands", "people", "brands"),
+                        new Section("goods", "truck", "goods", "units", "incoming", "sites", "sell", "trace"),
+                        new Section("brands", "people", "brands", "tiers"),
                         new Section("questions", "say", "questions"));
             case SUPPLIER ->
                 List.of(
                         TODAY,
                         new Section("parts", "part", "supplies", "partrecords", "assemble", "trace", "brands"),
-                        new Section("deliveries", "truck", "deliveries"),
+                        new Section("deliveries", "truck", "deliveries", "sites"),
                         new Section("notices", "bell", "quality", "questions"));
             case CLERK ->
                 List.of(
+                        new Section("till", "cam", "sell"),
                         new Section("receive", "cam", "receive", "aside", "approvals"),
                         new Section("assemble", "tool", "assemble"),
                         TRACE,
@@ -73,14 +103,16 @@ final class Menu {
     }
 
     /** Each page once. Settings come last; what is too much before them goes behind "More". */
-    static List<Section> of(SignedIn who) {
+    static List<Section> of(SignedIn who, OwnTrade.Profile trade) {
         Set<String> placed = new HashSet<>();
         List<Section> all = new ArrayList<>();
         for (Section section : Stream.concat(
                         who.roles().stream().sorted().flatMap(role -> of(role).stream()), Stream.of(SETTINGS))
                 .toList()) {
             List<String> pages = section.pages().stream()
-                    .filter(page -> PageAccess.allows(address(page), who) && !placed.contains(page))
+                    .filter(page -> PageAccess.allows(address(page), who)
+                            && isOfUse(page, who, trade)
+                            && !placed.contains(page))
                     .toList();
             if (placed.addAll(pages)) {
                 all.add(new Section(section.name(), section.icon(), pages));
@@ -99,8 +131,8 @@ final class Menu {
     }
 
     /** The address of the page that this person sees first. */
-    static String start(SignedIn who) {
-        return address(of(who).getFirst().pages().getFirst());
+    static String start(SignedIn who, OwnTrade.Profile trade) {
+        return address(of(who, trade).getFirst().pages().getFirst());
     }
 
     static String address(String page) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.insight.numbers.FollowingChanges;
+import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
@@ -48,20 +49,28 @@ public class Navigation {
     private final FollowingChanges changes;
     private final Here here;
     private final Shell shell;
+    private final OwnTrade trade;
     private long jobs = -1;
     private @Nullable List<Menu.Section> sections;
 
     @Inject
-    Navigation(CurrentUser user, FollowingChanges changes, Here here, Shell shell) {
+    Navigation(CurrentUser user, FollowingChanges changes, Here here, Shell shell, OwnTrade trade) {
+        this.trade = trade;
         this.user = user;
         this.changes = changes;
         this.here = here;
         this.shell = shell;
     }
 
+    public boolean hasParts() {
+        return trade.profile().parts();
+    }
+
     private Stream<Menu.Section> sections() {
         if (sections == null) {
-            sections = Menu.of(user.required());
+            sections = Menu.of(
+                    user.required(),
+                    Menu.isForParts(here.page()) ? trade.profile().withParts() : trade.profile());
         }
         return sections.stream();
     }

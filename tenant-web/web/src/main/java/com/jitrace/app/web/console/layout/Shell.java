@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.layout;
 
+import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
@@ -24,6 +24,7 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,22 +40,17 @@ public class Shell {
 
     private final CurrentUser user;
     private final SigningIn desk;
-    private final ChainAvailability chainAvailability;
+    private final OwnTrade trade;
     private final WebSettings settings;
     private final PasskeySignIn passkeySignIn;
     private @Nullable Texts texts;
     private String notice = "";
 
     @Inject
-    Shell(
-            CurrentUser user,
-            SigningIn desk,
-            ChainAvailability chainAvailability,
-            WebSettings settings,
-            PasskeySignIn passkeySignIn) {
+    Shell(CurrentUser user, SigningIn desk, OwnTrade trade, WebSettings settings, PasskeySignIn passkeySignIn) {
         this.user = user;
         this.desk = desk;
-        this.chainAvailability = chainAvailability;
+        this.trade = trade;
         this.settings = settings;
         this.passkeySignIn = passkeySignIn;
     }
@@ -110,14 +106,6 @@ public class Shell {
     /** light, dark, or "" for the choice of the system. */
     public String theme() {
         return ChosenTheme.of(request(), response());
-    }
-
-    /** The message while the network certifies no blocks, or "". */
-    public String standstill() {
-        return chainAvailability
-                .standstill()
-                .map(why -> say("standstill.banner", sentence(why)))
-                .orElse("");
     }
 
     /** Why the network certifies no blocks, in this page's language. */
@@ -180,7 +168,12 @@ public class Shell {
     }
 
     public String minute(long millis) {
-        return Minute.of(millis);
+        return Minute.of(millis, zone());
+    }
+
+    /** The organisation's time zone. */
+    public ZoneId zone() {
+        return trade.profile().zone();
     }
 
     /** The nonce of PrimeFaces for the forms of open pages. Other pages read it from the view scope, which needs a session. */
@@ -211,7 +204,7 @@ public class Shell {
 
     /** Goes to the page that the signed-in person sees first. */
     public String start() {
-        return Menu.start(user.required()) + "?faces-redirect=true";
+        return Menu.start(user.required(), trade.profile()) + "?faces-redirect=true";
     }
 
     @Nullable

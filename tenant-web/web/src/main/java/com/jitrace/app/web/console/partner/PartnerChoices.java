@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PartnerChoices {
-    private static final List<String> ACTS =
-            List.of("receive", "ship", "sell", "return", "commission", "pack", "unpack", "observe", "authorise");
+    private static final List<String> ACTS = List.of(
+            "receive", "ship", "sell", "return", "commission", "pack", "unpack", "correct", "observe", "authorise");
 
     private final Partners partners;
     private final ProductList catalogue;

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
+import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.Act;
 import jakarta.annotation.PostConstruct;
@@ -10,9 +12,7 @@ import jakarta.inject.Named;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +37,7 @@ public class PartnersPage {
     private List<String> products = List.of();
     private List<String> countries = List.of();
     private String regions = "";
+    private String preset = "";
     private String from = "";
     private int days = 365;
 
@@ -54,10 +55,13 @@ public class PartnersPage {
     }
 
     public @Nullable String authorise() {
-        Optional<Set<String>> where = where();
-        if (where.isEmpty()) {
-            return shell.refuseAt("regions", shell.say("partners.regions-bad"));
+        TypedAreas where = TypedAreas.read(String.join(";", countries) + ";" + regions);
+        if (!where.unread().isEmpty()) {
+            return shell.refuseAt(
+                    "regions", shell.say("tiers.place-bad", where.unread().getFirst()));
         }
+        Set<String> allowed = new HashSet<>(acts);
+        Preset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
         Optional<Long> begin = begin();
         boolean known = choices.all().stream().anyMatch(choice -> choice.party().equals(partner));
         boolean goods = choices.productChoices().stream()
@@ -66,7 +70,7 @@ public class PartnersPage {
                 .containsAll(products);
         if (!known
                 || !goods
-                || acts.isEmpty()
+                || allowed.isEmpty()
                 || !choices.actChoices().stream()
                         .map(PartnerChoices.Choice::party)
                         .toList()
@@ -79,27 +83,14 @@ public class PartnersPage {
         authorising.authorise(
                 partner,
                 new Authorising.Scope(
-                        acts.stream()
+                        allowed.stream()
                                 .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
                                 .collect(Collectors.toSet()),
                         products.isEmpty() ? Set.of("*") : Set.copyOf(products),
-                        where.get(),
+                        where.codes().isEmpty() ? Set.of("*") : where.codes(),
                         begin.get(),
                         begin.get() + Duration.ofDays(days).toMillis()));
         return shell.go("partners", "partners.authorised");
-    }
-
-    /** The chosen countries and typed regions; "*" when there are none. */
-    private Optional<Set<String>> where() {
-        Set<String> codes = new HashSet<>(countries);
-        Arrays.stream(regions.trim().toUpperCase(Locale.ROOT).split("[\\s,;]+"))
-                .filter(code -> !code.isEmpty())
-                .forEach(codes::add);
-        boolean readable = codes.stream().allMatch(code -> code.matches("\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?"));
-        if (!readable || codes.contains("*") && codes.size() > 1) {
-            return Optional.empty();
-        }
-        return Optional.of(codes.isEmpty() ? Set.of("*") : codes);
     }
 
     private Optional<Long> begin() {
@@ -107,10 +98,8 @@ public class PartnersPage {
             return Optional.of(clock.millis());
         }
         try {
-            return Optional.of(LocalDate.parse(from)
-                    .atStartOfDay(ZoneOffset.UTC)
-                    .toInstant()
-                    .toEpochMilli());
+            return Optional.of(
+                    LocalDate.parse(from).atStartOfDay(shell.zone()).toInstant().toEpochMilli());
         } catch (DateTimeParseException unreadable) {
             return Optional.empty();
         }
@@ -146,6 +135,14 @@ public class PartnersPage {
 
     public void setCountries(List<String> countries) {
         this.countries = List.copyOf(countries);
+    }
+
+    public String getPreset() {
+        return preset;
+    }
+
+    public void setPreset(@Nullable String preset) {
+        this.preset = preset == null ? "" : preset;
     }
 
     public String getRegions() {

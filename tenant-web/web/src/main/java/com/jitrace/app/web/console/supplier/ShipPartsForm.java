@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ShipGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.layout.Shell;

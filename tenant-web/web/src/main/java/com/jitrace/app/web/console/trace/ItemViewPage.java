@@ -240,7 +240,7 @@ public class ItemViewPage {
                     return new Step(
                             ways.what(journey, i),
                             who(event.author()),
-                            event.isKeptAtGate() ? "" : who(event.toParty()),
+                            event.isToItself() ? "" : who(event.toParty()),
                             event.region().isEmpty() ? "" : phrases.region(event.region()),
                             event.happenedAt(),
                             jumps.getOrDefault(i, ""));

@@ -34,8 +34,14 @@ public class WayView {
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
     String what(List<ItemEvent> way, int index) {
         ItemEvent step = way.get(index);
-        if (step.isKeptAtGate()) {
-            return shell.say("way.kept-at-gate");
+        if (step.isToItself()) {
+            return shell.say(
+                    way.subList(0, index).stream().anyMatch(step::followsReceipt)
+                            ? "way.kept-at-gate"
+                            : "way.transferred");
+        }
+        if (!step.sender().equals(step.author())) {
+            return shell.say("way.reclaimed", names.party(step.sender()));
         }
         if (index + 1 < way.size() && way.get(index + 1).refuses(step)) {
             return shell.say("way.not-let-in");
@@ -52,7 +58,7 @@ public class WayView {
         ItemEvent step = way.get(index);
         return step.act().equals("ship")
                 && way.subList(0, index).reversed().stream()
-                        .filter(before -> before.act().equals("ship") && !before.isKeptAtGate())
+                        .filter(before -> before.act().equals("ship") && !before.isToItself())
                         .findFirst()
                         .filter(before -> before.author().equals(step.toParty())
                                 && before.toParty().equals(step.author()))

@@ -22,6 +22,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -135,6 +136,20 @@ public class ProductsResource {
         ProductForm form = product.over(
                 describing.published(product.gtin()), SentFields.of(request).nulls());
         return answer(describing.take(form, product.translationsByLanguage()), "SHEET");
+    }
+
+    @DELETE
+    @Path("{id}")
+    @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CATALOGUE)
+    @Operation(
+            operationId = "withdrawProduct",
+            summary = "Withdraw a product",
+            description = "It gets no more codes and releases; writing its GTIN again brings it back.")
+    public void withdraw(@PathParam("id") String id) {
+        if (!describing.withdraw(id)) {
+            throw Requests.notFound();
+        }
     }
 
     @GET

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.ChainRules;
 import com.jitrace.app.consumer.ownership.ErasingOwnerWords;
 import com.jitrace.app.consumer.ownership.FlaggingItems;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.consumer.ownership.OwnerRelay;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.NeedsScope;

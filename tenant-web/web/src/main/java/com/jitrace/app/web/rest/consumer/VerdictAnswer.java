@@ -34,6 +34,11 @@ public record VerdictAnswer(
 
         Optional<VerdictProduct> product,
 
+        @Schema(description = "Only when the brand has replaced some of it since the item's release")
+        Optional<VerdictEarlierProduct> productAsReleased,
+
+        Optional<VerdictLot> lot,
+
         @Schema(description = "The questions that the record answers")
         List<VerdictReason> reasons,
 
@@ -69,6 +74,12 @@ public record VerdictAnswer(
 
             @Schema(description = "Documents and videos") List<VerdictMedia> media) {}
 
+    public record VerdictEarlierProduct(String name, String description, Map<String, String> attributes) {}
+
+    @Schema(description = "The item's production lot; days are like 2026-12-24")
+    public record VerdictLot(
+            String label, Optional<String> made, Optional<String> expires, Optional<String> bestBefore) {}
+
     public record VerdictMedia(
             @Schema(description = "Its public address on this server")
             String address,
@@ -97,6 +108,9 @@ public record VerdictAnswer(
 
             @Schema(description = "Of its block, in milliseconds since 1970")
             long time,
+
+            @Schema(description = "The day at its place, like 2026-12-24")
+            String day,
 
             @Schema(description = "ISO 3166-1, or empty") String country,
             @Schema(description = "ISO 3166-2, or empty") String region,
@@ -127,7 +141,7 @@ public record VerdictAnswer(
 
     @Schema(description = "The recorded sale")
     public record VerdictSale(
-            @Schema(description = "The day in UTC, like 2026-12-24")
+            @Schema(description = "The day at its place, like 2026-12-24")
             String date,
 
             @Schema(description = "Empty when it is not shown")

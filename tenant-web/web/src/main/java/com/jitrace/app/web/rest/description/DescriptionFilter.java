@@ -36,6 +36,7 @@ public final class DescriptionFilter implements OASFilter {
             Map.entry("code", "Codes"),
             Map.entry("movement", "Movements"),
             Map.entry("partner", "Partners"),
+            Map.entry("site", "Sites"),
             Map.entry("alert", "Alerts"),
             Map.entry("insight", "Numbers and search"),
             Map.entry("part", "Parts"),

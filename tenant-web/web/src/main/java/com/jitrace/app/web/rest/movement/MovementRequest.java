@@ -87,7 +87,23 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, HasAlt
                     oneOf = {Long.class, String.class},
                     implementation = Object.class,
                     description = "When it was sold, within the last 71 hours: milliseconds since 1970, or ISO 8601")
-            Optional<JsonValue> at)
+            Optional<JsonValue> at,
+
+            @Schema(description = "The id or GLN of the shop, in place of region and city")
+            Optional<String> site)
+            implements MovementRequest {}
+
+    record TransferRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(description = "The id or GLN of the site to which they go, in place of region and city")
+            Optional<String> site)
             implements MovementRequest {}
 
     record ReturnRequest(

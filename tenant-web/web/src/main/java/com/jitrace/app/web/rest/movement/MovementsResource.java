@@ -1,15 +1,17 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.movement.CorrectRecord;
-import com.jitrace.app.goods.movement.PackGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.ReleaseGoods;
-import com.jitrace.app.goods.movement.ReturnGoods;
-import com.jitrace.app.goods.movement.SellGoods;
-import com.jitrace.app.goods.movement.ShipGoods;
-import com.jitrace.app.goods.movement.UnpackGoods;
+import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.command.TransferGoods;
+import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -73,6 +75,9 @@ public class MovementsResource {
     @Inject
     private Clock clock;
 
+    @Inject
+    private LastPlaces places;
+
     @POST
     @Path("releases")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -81,7 +86,7 @@ public class MovementsResource {
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response release(ReleaseRequest request, @BeanParam AnswerLanguage language) {
         return answers.of(
-                movements.record(new ReleaseGoods(request.selection(), request.lot(), request.where())),
+                movements.record(new ReleaseGoods(request.selection(), request.lot(), where(request))),
                 request.codes(),
                 language);
     }
@@ -94,7 +99,7 @@ public class MovementsResource {
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response ship(ShipmentRequest request, @BeanParam AnswerLanguage language) {
         return answers.of(
-                movements.record(new ShipGoods(request.selection(), request.to(), request.where())),
+                movements.record(new ShipGoods(request.selection(), request.to(), where(request))),
                 request.codes(),
                 language);
     }
@@ -109,11 +114,24 @@ public class MovementsResource {
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response sell(SaleRequest request, @BeanParam AnswerLanguage language) {
         Selection goods = request.selection();
-        PlaceInput where = request.where()
+        PlaceInput where = where(request, request.site())
                 .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
         long at = request.at().map(time -> Requests.time(time, "at", now)).orElse(now);
         return answers.of(movements.record(new SellGoods(goods, where, Optional.of(at))), request.codes(), language);
+    }
+
+    @POST
+    @Path("transfers")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "transferGoods", summary = "Move goods to another own site")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response transfer(MovementRequest.TransferRequest request, @BeanParam AnswerLanguage language) {
+        Selection goods = request.selection();
+        PlaceInput to = where(request, request.site())
+                .orElseThrow(() -> Requests.refuse("PLACE", "A transfer needs \"site\" or \"region\"."));
+        return answers.of(movements.record(new TransferGoods(goods, to)), request.codes(), language);
     }
 
     @POST
@@ -123,7 +141,7 @@ public class MovementsResource {
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
         return answers.of(
-                movements.record(new ReturnGoods(request.selection(), request.where())), request.codes(), language);
+                movements.record(new ReturnGoods(request.selection(), where(request))), request.codes(), language);
     }
 
     @POST
@@ -133,7 +151,7 @@ public class MovementsResource {
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response pack(PackingRequest request, @BeanParam AnswerLanguage language) {
         return packed(
-                movements.record(new PackGoods(request.selection(), request.into(), request.sscc(), request.where())),
+                movements.record(new PackGoods(request.selection(), request.into(), request.sscc(), where(request))),
                 request,
                 language);
     }
@@ -145,7 +163,7 @@ public class MovementsResource {
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response unpack(UnpackingRequest request, @BeanParam AnswerLanguage language) {
         return packed(
-                movements.record(new UnpackGoods(request.selection(), request.from(), request.where())),
+                movements.record(new UnpackGoods(request.selection(), request.from(), where(request))),
                 request,
                 language);
     }
@@ -156,7 +174,7 @@ public class MovementsResource {
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
     @APIResponseSchema(value = CorrectionAnswer.class, responseCode = "202")
     public Response correct(CorrectionRequest request, @BeanParam AnswerLanguage language) {
-        Recorded outcome = movements.record(new CorrectRecord(request.submission(), request.where()));
+        Recorded outcome = movements.record(new CorrectRecord(request.submission(), where(request)));
         if (outcome instanceof Recorded.Waiting waiting) {
             List<String> leftOut =
                     waiting.leftOut().stream().map(NamedGoods::toString).toList();
@@ -165,6 +183,18 @@ public class MovementsResource {
                     waiting.outboxIds().getFirst());
         }
         return answers.of(outcome, Optional.empty(), language);
+    }
+
+    /** The place that the request names, or else that of the caller's site. */
+    private Optional<PlaceInput> where(PlaceFields request) {
+        return request.where().or(places::ofOwnSite);
+    }
+
+    private Optional<PlaceInput> where(PlaceFields request, Optional<String> site) {
+        return site.map(named -> places.ofSite(named)
+                        .orElseThrow(
+                                () -> Requests.refuse("PLACE", "The field \"site\" names none of your open sites.")))
+                .or(() -> where(request));
     }
 
     private Response packed(Recorded outcome, MovementRequest request, AnswerLanguage language) {

@@ -2,9 +2,10 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison;
 import com.jitrace.app.goods.delivery.ReceivingGoods;
-import com.jitrace.app.goods.movement.ReceiveGoods;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -65,6 +66,9 @@ public class ReceiptsResource {
     @Inject
     private MovementAnswers answers;
 
+    @Inject
+    private LastPlaces places;
+
     @POST
     @Path("receipts")
     @NeedsScope(Scope.CAPTURE)
@@ -76,7 +80,8 @@ public class ReceiptsResource {
             content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
     public Response receive(ReceiptRequest request, @BeanParam AnswerLanguage language) {
         if (request.count().isEmpty()) {
-            return switch (movements.record(new ReceiveGoods(request.selection(), request.where()))) {
+            return switch (movements.record(
+                    new ReceiveGoods(request.selection(), request.where().or(places::ofOwnSite)))) {
                 case Recorded.Waiting waiting ->
                     received(new ReceiptAnswer(waiting.outboxIds(), waiting.items(), Optional.empty()));
                 case Recorded.NotRecorded refused -> answers.of(refused, request.codes(), language);
@@ -87,7 +92,7 @@ public class ReceiptsResource {
                 request.damaged().orElse(List.of()),
                 request.missing().orElse(List.of()),
                 request.observe().orElse(false));
-        return switch (receiving.receive(count, request.where())) {
+        return switch (receiving.receive(count, request.where().or(places::ofOwnSite))) {
             case ReceivingGoods.Received received ->
                 received(new ReceiptAnswer(received.outboxIds(), received.items(), Optional.of(received.reported())));
             case ReceivingGoods.NotReceived refused ->

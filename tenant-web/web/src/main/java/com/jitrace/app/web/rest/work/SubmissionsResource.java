@@ -91,6 +91,15 @@ public class SubmissionsResource {
 
     @GET
     @Path("{id}")
+    @Allowed({
+        Role.OPERATOR,
+        Role.BRAND_ADMIN,
+        Role.BRAND_USER,
+        Role.DISTRIBUTOR,
+        Role.SUPPLIER,
+        Role.CLERK,
+        Role.AUDITOR
+    })
     @Operation(
             operationId = "getSubmission",
             summary = "Get the state of a submission",

@@ -2,10 +2,12 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -13,22 +15,24 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MenuTest {
+    private static final OwnTrade.Profile ALL = new OwnTrade.Profile(true, true, true, ZoneOffset.UTC);
+
     private static SignedIn with(Role... roles) {
         return new SignedIn("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
     }
 
     private static List<String> pages(SignedIn who) {
-        return Menu.of(who).stream()
+        return Menu.of(who, ALL).stream()
                 .flatMap(section -> section.pages().stream())
                 .toList();
     }
 
     @Test
     void aBrandUserHasTheEntriesOfAnAdministratorWithoutPartners() {
-        assertThat(Menu.of(with(Role.BRAND_ADMIN)))
+        assertThat(Menu.of(with(Role.BRAND_ADMIN), ALL))
                 .extracting(Menu.Section::name)
                 .containsExactly("overview", "products", "codes", "goods", "partners", "alerts", "settings");
-        assertThat(Menu.of(with(Role.BRAND_USER)))
+        assertThat(Menu.of(with(Role.BRAND_USER), ALL))
                 .extracting(Menu.Section::name)
                 .containsExactly("overview", "products", "codes", "goods", "alerts", "settings");
     }
@@ -41,7 +45,7 @@ class MenuTest {
                     .filter(i -> (chosen >> i & 1) == 1)
                     .mapToObj(i -> Role.values()[i])
                     .toArray(Role[]::new);
-            assertThat(Menu.of(with(roles)))
+            assertThat(Menu.of(with(roles), ALL))
                     .hasSizeLessThanOrEqualTo(7)
                     .allMatch(section -> Texts.in(Language.ENGLISH).has("menu." + section.name()));
             assertThat(pages(with(roles)))
@@ -55,8 +59,21 @@ class MenuTest {
 
     @Test
     void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
-        assertThat(Menu.start(with(Role.CLERK))).isEqualTo("/console/receive.xhtml");
-        assertThat(Menu.start(with(Role.AUDITOR))).isEqualTo("/console/search.xhtml");
-        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR))).isEqualTo("/console/home.xhtml");
+        assertThat(Menu.start(with(Role.CLERK), OwnTrade.Profile.PLAIN)).isEqualTo("/console/receive.xhtml");
+        assertThat(Menu.start(with(Role.AUDITOR), OwnTrade.Profile.PLAIN)).isEqualTo("/console/search.xhtml");
+        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OwnTrade.Profile.PLAIN))
+                .isEqualTo("/console/home.xhtml");
+    }
+
+    @Test
+    void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
+        assertThat(Menu.of(with(Role.BRAND_ADMIN), OwnTrade.Profile.PLAIN))
+                .flatMap(Menu.Section::pages)
+                .contains("lots", "sites", "tiers", "recalls")
+                .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
+        assertThat(Menu.of(with(Role.CLERK), new OwnTrade.Profile(false, false, true, ZoneOffset.UTC)))
+                .flatMap(Menu.Section::pages)
+                .startsWith("sell")
+                .doesNotContain("receive", "assemble");
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -15,10 +16,12 @@ import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.text.Language;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +77,7 @@ class DescribedAnswersTest {
                 Map.of());
         ShownPart part = new ShownPart(
                 "Buckle", 2, new ShownPart.BuiltIn(NOW, NOW), ShownPart.Maker.BRAND, ShownPart.Condition.IN_ORDER);
+        Optional<LocalDate> day = Optional.of(LocalDate.EPOCH);
         return new Verdict(
                 State.RECALLED,
                 ITEM.code().value(),
@@ -87,8 +91,9 @@ class DescribedAnswersTest {
                 Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
                 Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
                 "",
-                new Verdict.Standing("sold", "", 3, 1, "2026-12", 2),
-                new Verdict.Record(7, NOW, NOW, List.of("recall")));
+                new Verdict.Standing("sold", "L-7", 3, 1, "2026-12", 2),
+                new Verdict.Record(7, NOW, NOW, List.of("recall")),
+                new ItemLabel(new LotDays(day, day, day), Optional.of(product), LocalDate.EPOCH));
     }
 
     private static Verdict.Step step(long leaf, String act) {
@@ -96,6 +101,6 @@ class DescribedAnswersTest {
                 .of("batch:" + leaf, "", "")
                 .naming("key")
                 .at(new ItemEvent.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);
-        return new Verdict.Step(event, "Hamburg", true);
+        return new Verdict.Step(event, "Hamburg", true, LocalDate.EPOCH);
     }
 }

@@ -1,0 +1,79 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.KnownRights;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Finds the shops that may sell an item's product: the brand's own, and those of partners whose authorisation covers their place today. */
+@ApplicationScoped
+public class FindingShops {
+    private static final int SHOPS_MAX = 10;
+    private static final int ONLINE_SHOPS_MAX = 5;
+
+    /** @param more whether the region has further shops */
+    public record Shops(List<Site> first, boolean more) {
+        public static final Shops NONE = new Shops(List.of(), false);
+    }
+
+    private final Databases databases;
+    private final ReadModel model;
+    private final KnownRights rights;
+
+    @Inject
+    FindingShops(Databases databases, ReadModel model, KnownRights rights) {
+        this.databases = databases;
+        this.model = model;
+        this.rights = rights;
+    }
+
+    /** Those in the consumer's region, or else in that of the item's last step, and the online shops of that country. */
+    public Shops near(Verdict verdict) {
+        String region = verdict.place().isEmpty()
+                ? verdict.events().stream()
+                        .map(ItemEvent::region)
+                        .filter(named -> !named.isEmpty())
+                        .reduce("", (earlier, later) -> later)
+                : verdict.place();
+        return verdict.item()
+                .filter(item -> !region.isEmpty())
+                .map(item -> databases.of(
+                        item.brand(),
+                        session -> in(session, item, region, verdict.record().checkedAt())))
+                .orElse(Shops.NONE);
+    }
+
+    private Shops in(Session session, IssuedItem item, String region, long now) {
+        List<CertifiedAuthorisation> selling =
+                rights.at(session, item.brand(), model.cursor(session)).authorisations().stream()
+                        .filter(auth -> auth.allows("sell", now) && auth.covers(item.productId()))
+                        .toList();
+        List<String> here = selling.stream()
+                .filter(auth -> auth.coversRegion(region))
+                .map(CertifiedAuthorisation::toParty)
+                .distinct()
+                .toList();
+        SiteRows sites = new SiteRows(session);
+        List<Site> shops = sites.where(
+                Sql.of("kind = 'SHOP' AND region = ? AND closed = 0 AND (party = '' OR party IN (?))", region, here),
+                SHOPS_MAX + 1);
+        List<Site> online = sites.where(
+                Sql.of(
+                        "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
+                        region.substring(0, 2) + "-%",
+                        here),
+                ONLINE_SHOPS_MAX);
+        return new Shops(
+                Stream.concat(shops.stream().limit(SHOPS_MAX), online.stream()).toList(), shops.size() > SHOPS_MAX);
+    }
+}

@@ -1,0 +1,54 @@
+package com.jitrace.app.geo;
+
+import com.jitrace.app.text.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A list of countries and regions as a person types it: by names in any language or by codes, with commas between them.
+ *
+ * @param codes ISO 3166-1 and 3166-2, or "*" for everywhere
+ * @param unread the words that name no area, or several
+ */
+public record TypedAreas(Set<String> codes, List<String> unread) {
+    private static final Pattern CODE = Pattern.compile("\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?");
+
+    public static TypedAreas read(String typed) {
+        TypedAreas areas = new TypedAreas(new TreeSet<>(), new ArrayList<>());
+        for (String part : Spelling.plain(typed).split("[;、\\n]", -1)) {
+            // "Hamburg, Germany" is one region, and must not become the whole country
+            if (part.contains(",") && (part.contains("·") || Regions.named(part).size() == 1)) {
+                areas.add(part.strip());
+            } else {
+                Stream.of(part.split(",", -1))
+                        .map(String::strip)
+                        .filter(one -> !one.isEmpty())
+                        .forEach(areas::add);
+            }
+        }
+        if (areas.codes.contains("*") && areas.codes.size() > 1) {
+            areas.unread.add("*");
+        }
+        return new TypedAreas(Set.copyOf(areas.codes), List.copyOf(areas.unread));
+    }
+
+    private void add(String name) {
+        List<String> words = List.of(name.toUpperCase(Locale.ROOT).split("\\s+", -1));
+        if (words.stream().allMatch(CODE.asMatchPredicate())) {
+            codes.addAll(words);
+            return;
+        }
+        Optional<String> country = Regions.countryNamed(name);
+        Optional<String> region = Regions.read(name);
+        // Georgia is a country and a region of another one
+        boolean both =
+                country.isPresent() && region.isPresent() && !region.get().startsWith(country.get());
+        country.or(() -> region).filter(code -> !both).ifPresentOrElse(codes::add, () -> unread.add(name));
+    }
+}

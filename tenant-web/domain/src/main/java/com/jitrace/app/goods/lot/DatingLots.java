@@ -1,0 +1,180 @@
+package com.jitrace.app.goods.lot;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.hibernate.Session;
+
+/** Lists the signed-in brand's lots, and stores their days. A lot that is not known yet is opened, so that it has its days when it is released. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class DatingLots {
+    public static final int ROWS_MAX = 500;
+
+    /** @param items all that were ever released with it or given to it */
+    public record LotRow(
+            String id,
+            String productId,
+            String product,
+            String gtin,
+            String label,
+            LotDays days,
+            long items,
+            long unsold) {}
+
+    private record Typed(int line, LotForm form) {}
+
+    private record Checked(String product, String label, Optional<ProductionLot> known, LotDays days) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Lots lots;
+    private final Outbox outbox;
+
+    @Inject
+    DatingLots(UnitOfWork unitOfWork, Organisations organisations, Lots lots, Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.lots = lots;
+        this.outbox = outbox;
+    }
+
+    /**
+     * Newest first.
+     *
+     * @param text part of a label, a product's name or a GTIN; or ""
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<LotRow> list(String text, int offset, int rowsMax) {
+        String items = "(SELECT SUM(r.last_index - r.first_index + 1) FROM rm_run r WHERE r.lot = l.id";
+        Sql query = Sql.of(
+                "SELECT l.id, p.id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, " + items + "), "
+                        + items
+                        + " AND r.status = 'released') FROM ? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?",
+                source(text),
+                Math.min(rowsMax, ROWS_MAX),
+                offset);
+        return unitOfWork.inOwnDatabase(session -> query.list(
+                session,
+                row -> new LotRow(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getString(5),
+                        LotDays.of(row.getString(6), row.getString(7), row.getString(8)),
+                        row.getLong(9),
+                        row.getLong(10))));
+    }
+
+    public long count(String text) {
+        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM ?", source(text))::number);
+    }
+
+    private static Sql source(String text) {
+        return Sql.of(
+                "production_lot l JOIN product p ON p.id = l.product_id WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
+                Sql.containing(text),
+                Sql.containing(text),
+                Sql.containing(Sql.ascii(text)),
+                Sql.ascii(text));
+    }
+
+    public ListOutcome save(LotForm form) {
+        return store(List.of(new Typed(0, form)), List.of());
+    }
+
+    /** Stores each row of a file, or none. */
+    public ListOutcome take(byte[] bytes) {
+        try {
+            FieldFile file = FieldFile.read(bytes, ROWS_MAX, LotForm.HEADERS, List.of("gtin", "lot"));
+            return store(
+                    file.rows().stream()
+                            .map(row -> new Typed(row.line(), LotForm.of(row)))
+                            .toList(),
+                    file.notes());
+        } catch (UnreadableTable e) {
+            return ListOutcome.NotStored.of(e);
+        }
+    }
+
+    private ListOutcome store(List<Typed> rows, List<Sentence> notes) {
+        String brand = organisations.brandParty(unitOfWork.user().organisation());
+        return unitOfWork.inOwnDatabase(session -> {
+            List<FieldFault> faults = new ArrayList<>();
+            Map<String, Integer> lines = new HashMap<>();
+            List<Checked> all = new ArrayList<>();
+            for (Typed row : rows) {
+                check(session, row.form(), fault -> faults.add(fault.inLine(row.line())))
+                        .ifPresent(one -> {
+                            all.add(one);
+                            Optional.ofNullable(lines.putIfAbsent(
+                                            one.product()
+                                                    + Lots.tidy(one.label()).toLowerCase(Locale.ROOT),
+                                            row.line()))
+                                    .ifPresent(first -> faults.add(FieldFault.of("lot", "list.twice", first)
+                                            .inLine(row.line())));
+                        });
+            }
+            return faults.isEmpty() ? write(session, brand, all, notes) : new ListOutcome.NotStored(faults);
+        });
+    }
+
+    private Optional<Checked> check(Session session, LotForm form, Consumer<FieldFault> faults) {
+        String named = Gtin.read(form.product()).map(Gtin::value).orElse(Sql.ascii(form.product()));
+        List<String> products = Sql.of("SELECT id FROM product WHERE gtin = ? OR id = ?", named, named)
+                .texts(session);
+        if (products.isEmpty() || !Lots.isLabel(form.lot())) {
+            faults.accept(
+                    products.isEmpty()
+                            ? FieldFault.of("product", "lots.product-bad", form.product())
+                            : FieldFault.of("lot", "capture.lot-form"));
+            return Optional.empty();
+        }
+        Optional<ProductionLot> known = lots.find(session, products.getFirst(), form.lot());
+        return Optional.of(new Checked(
+                products.getFirst(),
+                form.lot(),
+                known,
+                form.over(known.map(ProductionLot::days).orElse(LotDays.NONE), faults)));
+    }
+
+    private ListOutcome write(Session session, String brand, List<Checked> all, List<Sentence> notes) {
+        int changed = (int) all.stream()
+                .filter(one -> one.known()
+                        .filter(lot -> !lot.days().equals(one.days()))
+                        .isPresent())
+                .count();
+        List<Statement> openings = new ArrayList<>();
+        List<String> ids = new ArrayList<>();
+        for (Checked one : all) {
+            Lots.Named named = lots.named(session, one.product(), one.label());
+            named.opening().ifPresent(openings::add);
+            session.find(ProductionLot.class, named.id()).date(one.days());
+            ids.add(named.id());
+        }
+        if (!openings.isEmpty()) {
+            outbox.add(session, unitOfWork.user().organisation(), brand, "lot", unitOfWork.user(), openings);
+        }
+        return new ListOutcome.Stored(ids, openings.size(), changed, notes);
+    }
+}

@@ -1,0 +1,30 @@
+package com.jitrace.app.goods.lot;
+
+import java.time.LocalDate;
+import java.util.Optional;
+
+/**
+ * The days of a production lot. They are the brand's statement in its own database, so that a typing error can be mended.
+ *
+ * @param expires the last day on which its goods are sold
+ */
+public record LotDays(Optional<LocalDate> made, Optional<LocalDate> expires, Optional<LocalDate> bestBefore) {
+    public static final LotDays NONE = new LotDays(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Each is an ISO day or "". */
+    static LotDays of(String made, String expires, String bestBefore) {
+        return new LotDays(day(made), day(expires), day(bestBefore));
+    }
+
+    private static Optional<LocalDate> day(String stored) {
+        return stored.isEmpty() ? Optional.empty() : Optional.of(LocalDate.parse(stored));
+    }
+
+    public static String text(Optional<LocalDate> day) {
+        return day.map(LocalDate::toString).orElse("");
+    }
+
+    public boolean isExpiredOn(LocalDate day) {
+        return expires.filter(day::isAfter).isPresent();
+    }
+}

@@ -1,0 +1,94 @@
+package com.jitrace.app.goods.lot;
+
+import com.jitrace.app.table.CellFormat;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.WrittenTime;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The days of a lot as they were typed.
+ *
+ * @param product its GTIN or its id
+ * @param days by field; "" removes a day, and one that is left out stays as it is
+ */
+public record LotForm(String product, String lot, Map<String, String> days) {
+    public static final String MADE = "made";
+    public static final String EXPIRES = "expires";
+    public static final String BEST_BEFORE = "bestbefore";
+
+    static final Map<String, String> HEADERS = Map.of(
+            "gtin",
+            "(gtin|ean)(8|12|13|14)|ean|upc|barcode|(商品)?条形?码",
+            "lot",
+            "(lot|batch)(no|number)|batch|charge|los|(生产)?批号|批次号?",
+            MADE,
+            "madeon|produced|production(date)?|manufactur(ed|ingdate)|mfg(date)?|herstelldatum|生产日期",
+            EXPIRES,
+            "expireson|exp(iry|iration)?(date)?|useby|verfallsdatum|有效期至?|失效日期|到期日",
+            BEST_BEFORE,
+            "bestbeforedate|bestby|bbd|mhd|保质期至|最佳食用日期");
+
+    private static final Pattern MONTH =
+            Pattern.compile("(?<year>\\d{4}) ?[-/.年] ?(?<month>\\d{1,2})月?|(?<month2>\\d{1,2})[-/.](?<year2>\\d{4})");
+
+    static LotForm of(FieldFile.FieldRow row) {
+        Map<String, String> days = new HashMap<>(row.cells());
+        days.keySet().retainAll(Set.of(MADE, EXPIRES, BEST_BEFORE));
+        return new LotForm(row.text("gtin"), row.text("lot"), days);
+    }
+
+    /** The lot's days with those of this form; what cannot be read goes to {@code faults}. */
+    LotDays over(LotDays known, Consumer<FieldFault> faults) {
+        LotDays next = new LotDays(
+                day(MADE, known.made(), faults),
+                day(EXPIRES, known.expires(), faults),
+                day(BEST_BEFORE, known.bestBefore(), faults));
+        if (next.made().isPresent()
+                && Stream.of(next.expires(), next.bestBefore())
+                        .flatMap(Optional::stream)
+                        .anyMatch(next.made().get()::isAfter)) {
+            faults.accept(FieldFault.of(MADE, "lots.order"));
+        }
+        return next;
+    }
+
+    private Optional<LocalDate> day(String field, Optional<LocalDate> known, Consumer<FieldFault> faults) {
+        String typed = days.get(field);
+        if (typed == null || typed.isBlank()) {
+            return typed == null ? known : Optional.empty();
+        }
+        List<LocalDate> meanings = meanings(field, Spelling.plain(typed));
+        if (meanings.size() != 1) {
+            faults.accept(FieldFault.of(field, meanings.isEmpty() ? "lots.day-bad" : "lots.day-unclear", typed));
+            return known;
+        }
+        return Optional.of(meanings.getFirst());
+    }
+
+    /** Medicines and food expire with the end of a month. */
+    private static List<LocalDate> meanings(String field, String typed) {
+        Matcher month = MONTH.matcher(typed);
+        if (!month.matches()) {
+            String written = typed.matches("[0-9]{5}") ? CellFormat.date(Double.parseDouble(typed)) : typed;
+            return WrittenTime.meanings(written).stream().map(WrittenTime::day).toList();
+        }
+        boolean yearFirst = month.group("year") != null;
+        return WrittenTime.meanings(month.group(yearFirst ? "year" : "year2") + "-"
+                        + month.group(yearFirst ? "month" : "month2") + "-1")
+                .stream()
+                .filter(first -> !field.equals(MADE))
+                .map(first -> first.day().plusMonths(1).minusDays(1))
+                .toList();
+    }
+}

@@ -1,0 +1,103 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Limits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** The goods of a brand that some partners hold or expect, in the brand's database and the caller's transaction. */
+record PartnerStock(Session session, Party brand, Set<String> partners) {
+    /** So many ranges fit into the bytes of an entry. */
+    private static final int ENTRY_RANGES_MAX = 1_000;
+
+    private record Held(Pieces.Stretch items, String custodian, String unit, String product) {}
+
+    /** By custodian: a share for each outermost unit, and the loose items in portions that fit into an entry. */
+    Map<String, List<BrandShare>> shares() {
+        Map<String, List<BrandShare>> shares = new TreeMap<>();
+        runs().stream().collect(Collectors.groupingBy(Held::custodian)).forEach((custodian, held) -> {
+            List<BrandShare> own = shares.computeIfAbsent(custodian, party -> new ArrayList<>());
+            held.stream()
+                    .collect(Collectors.groupingBy(this::outermost, TreeMap::new, Collectors.toList()))
+                    .forEach((unit, runs) -> {
+                        if (unit.isEmpty()) {
+                            portions(runs)
+                                    .forEach(some -> own.add(
+                                            share(new Goods.Loose(pieces(some).items()), some)));
+                        } else {
+                            own.add(share(Goods.unit(unit), runs));
+                        }
+                    });
+        });
+        return shares;
+    }
+
+    private List<Held> runs() {
+        return Sql.of(
+                        "SELECT r.ref, r.first_index, r.last_index, r.custodian, r.unit, b.product_id FROM rm_run r JOIN rm_batch b ON b.ref = r.ref"
+                                + " WHERE r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?)) ORDER BY r.ref, r.first_index",
+                        partners,
+                        partners)
+                .list(
+                        session,
+                        row -> new Held(
+                                new Pieces.Stretch(row.getString(1), new Run.Span(row.getInt(2), row.getInt(3))),
+                                row.getString(4),
+                                row.getString(5),
+                                row.getString(6)));
+    }
+
+    private String outermost(Held held) {
+        return held.unit().isEmpty()
+                ? ""
+                : new Units(session).around(held.unit()).getLast().id();
+    }
+
+    private static List<List<Held>> portions(List<Held> runs) {
+        List<List<Held>> portions = new ArrayList<>(List.of(new ArrayList<>()));
+        int room = Limits.ENTRY_ITEMS_MAX;
+        for (Held run : runs) {
+            for (int first = run.items().span().first();
+                    first <= run.items().span().last(); ) {
+                if (room == 0 || portions.getLast().size() == ENTRY_RANGES_MAX) {
+                    portions.add(new ArrayList<>());
+                    room = Limits.ENTRY_ITEMS_MAX;
+                }
+                int items = Math.min(room, run.items().span().last() - first + 1);
+                portions.getLast()
+                        .add(new Held(
+                                new Pieces.Stretch(run.items().ref(), new Run.Span(first, first + items - 1)),
+                                run.custodian(),
+                                "",
+                                run.product()));
+                room -= items;
+                first += items;
+            }
+        }
+        return portions;
+    }
+
+    private static Pieces pieces(List<Held> runs) {
+        return Pieces.of(runs.stream().map(Held::items).toList());
+    }
+
+    private BrandShare share(Goods goods, List<Held> runs) {
+        return new BrandShare(
+                brand,
+                true,
+                goods,
+                runs.stream().map(Held::product).collect(Collectors.toSet()),
+                runs.stream().mapToInt(run -> run.items().count()).sum());
+    }
+}

@@ -1,0 +1,76 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lets a brand order the shipment of all that some partners hold or expect, without their help. Custody changes only when the receiver has
+ * counted the goods in; until then nobody can sell them.
+ */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class ReclaimingGoods {
+    private static final String SHIP = "ship";
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final MovementRules rules;
+    private final Recording recording;
+
+    @Inject
+    ReclaimingGoods(UnitOfWork unitOfWork, Organisations organisations, MovementRules rules, Recording recording) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.rules = rules;
+        this.recording = recording;
+    }
+
+    /** @param to the brand's own party, or a partner that the caller has checked */
+    public Recorded reclaim(Set<String> partners, String to) {
+        SignedIn who = unitOfWork.user();
+        Party brand =
+                organisations.findParty(who.organisation(), who.organisation()).orElseThrow();
+        Map<String, List<BrandShare>> stock =
+                unitOfWork.inOwnDatabase(session -> new PartnerStock(session, brand, partners).shares());
+        if (stock.isEmpty()) {
+            return new Recorded.Waiting(List.of(), 0);
+        }
+        List<BrandShare> all = stock.values().stream().flatMap(List::stream).toList();
+        List<Refusal> refusals = rules.firstRefusals(
+                who.organisation(),
+                Movement.of(Movement.Procedure.BRAND_ORDER, SHIP, Optional.empty(), all)
+                        .to(to));
+        return unitOfWork.inOwnDatabase(MovementPlan.unless(refusals, session -> {
+                    Recording.Entries entries = recording.begin(session, List.of());
+                    stock.forEach((from, shares) -> recording
+                            .add(
+                                    session,
+                                    entries,
+                                    recording.now(SHIP, Optional.empty()),
+                                    shares,
+                                    (share, details) ->
+                                            List.of(new Ship(share.goods(), to, Optional.of(from), details)))
+                            .ifPresent(code -> {
+                                throw new IllegalStateException(
+                                        "a brand needs no authorisation for its goods: " + code);
+                            }));
+                    return recording.send(session, who, SHIP, entries);
+                })
+                .writer());
+    }
+}

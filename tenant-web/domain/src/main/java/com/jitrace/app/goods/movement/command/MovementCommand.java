@@ -1,0 +1,17 @@
+package com.jitrace.app.goods.movement.command;
+
+/** A step with goods that a user asks for; {@code RecordingMovements} checks and records it. */
+public sealed interface MovementCommand
+        permits ReleaseGoods,
+                ReleaseRange,
+                ShipGoods,
+                ReceiveGoods,
+                SellGoods,
+                ReturnGoods,
+                PackGoods,
+                ReleaseAndPackGoods,
+                FillCases,
+                UnpackGoods,
+                CorrectRecord,
+                TransferGoods,
+                NameLot {}

@@ -1,0 +1,70 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Goods are not sold after the day on which their lot expires, at the place of the sale. A best-before day stops nothing. */
+@ApplicationScoped
+class ExpiryRule implements MovementRule {
+    private final Databases databases;
+    private final Clock clock;
+
+    @Inject
+    ExpiryRule(Databases databases, Clock clock) {
+        this.databases = databases;
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("sell");
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        LocalDate day = movement.day()
+                .orElseGet(() -> TimeZones.day(
+                        clock.millis(), movement.where().map(PlaceInput::region).orElse("")));
+        return movement.shares().stream()
+                .flatMap(
+                        share -> databases.of(share.party().tenant(), session -> expired(session, share, day)).stream())
+                .map(BlockedGoods::refusal)
+                .toList();
+    }
+
+    private static List<BlockedGoods> expired(Session session, BrandShare share, LocalDate day) {
+        List<String> days = Sql.of(
+                        "SELECT DISTINCT l.expires_on FROM production_lot l WHERE l.product_id IN (?) AND l.expires_on <> '' AND l.expires_on < ?"
+                                + " AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = l.id AND r.ref IN (?))",
+                        share.products(),
+                        day.toString(),
+                        share.items().stream().map(BatchItems::batch).toList())
+                .texts(session);
+        return days.stream()
+                .flatMap(expiry -> RunsOfShares.where(
+                                session,
+                                List.of(share),
+                                Sql.of(
+                                        "r.status = 'released' AND r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)",
+                                        expiry))
+                        .stream()
+                        .map(goods -> BlockedGoods.of(BlockReason.EXPIRED, goods, expiry)))
+                .toList();
+    }
+}

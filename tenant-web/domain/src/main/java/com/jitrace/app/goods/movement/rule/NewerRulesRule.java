@@ -1,0 +1,60 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+
+/** Refuses what an older node of the network would take for a corrupt block, until the operators have raised the chain's rules. */
+@ApplicationScoped
+class NewerRulesRule implements MovementRule {
+    private final ChainRules rules;
+    private final Databases databases;
+    private final ReadModel model;
+
+    @Inject
+    NewerRulesRule(ChainRules rules, Databases databases, ReadModel model) {
+        this.rules = rules;
+        this.databases = databases;
+        this.model = model;
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.ROUTE;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return !rules.haveBrandPowers()
+                && (procedure == Movement.Procedure.BRAND_ORDER
+                        || Set.of(AssemblyRecorder.ASSEMBLE, AssemblyRecorder.DISASSEMBLE)
+                                .contains(act));
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        if (movement.procedure() == Movement.Procedure.BRAND_ORDER) {
+            return List.of(new Refusal("", ChainRules.TOO_OLD));
+        }
+        BatchItems item = movement.shares().getFirst().items().getFirst();
+        boolean sold = databases
+                .of(
+                        self,
+                        session ->
+                                model.state(session, item.batch(), item.ranges().last()))
+                .status()
+                .equals(ItemState.SOLD);
+        return sold ? List.of(new Refusal("", "assembly.repair-too-early")) : List.of();
+    }
+}

@@ -1,0 +1,40 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** No further item of a withdrawn product is released. */
+@ApplicationScoped
+class WithdrawnProductRule implements MovementRule {
+    private final Databases databases;
+
+    @Inject
+    WithdrawnProductRule(Databases databases) {
+        this.databases = databases;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("release");
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        Sql names = Sql.of(
+                "SELECT name FROM product WHERE withdrawn = 1 AND id IN (?)",
+                movement.shares().stream()
+                        .flatMap(share -> share.products().stream())
+                        .distinct()
+                        .toList());
+        return databases.of(self, names::texts).stream()
+                .map(name -> new Refusal("", "product.is-withdrawn").withArguments(name))
+                .toList();
+    }
+}

@@ -1,0 +1,120 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.Invitee;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Creates a brand's new partner organisations and the requests to admit them; the caller has checked the permission. A request stays open for the
+ * operators until somebody has admitted the partner, so a crash in between loses nothing.
+ */
+@ApplicationScoped
+public class PartnerRequests {
+    private static final int PARTNERS_MAX = 500;
+
+    /** @param token of the link for its first account */
+    public record Created(Organisation organisation, String token) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Invitations invitations;
+    private final Applying applying;
+
+    @Inject
+    PartnerRequests(UnitOfWork unitOfWork, Organisations organisations, Invitations invitations, Applying applying) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.invitations = invitations;
+        this.applying = applying;
+    }
+
+    /** The key of a text that says why the brand cannot get a new partner of this name. */
+    public Optional<String> againstName(OrganisationId brand, String name) {
+        if (!BrandRequest.isName(name)) {
+            return Optional.of("apply.name-bad");
+        } else if (applying.isTaken(name)) {
+            return Optional.of("apply.name-taken");
+        }
+        long asked = unitOfWork.inControlDatabase(
+                Sql.of("SELECT COUNT(*) FROM partner_request WHERE brand_id = ?", brand.value())::number);
+        return asked >= PARTNERS_MAX ? Optional.of("partners.too-many") : Optional.empty();
+    }
+
+    public Optional<String> againstLogin(String login) {
+        if (!Invitee.isLogin(login)) {
+            return Optional.of("team.login-bad");
+        }
+        return invitations.isFree(login) ? Optional.empty() : Optional.of("team.login-taken");
+    }
+
+    /** Empty when another request has just taken the name. */
+    public Optional<Created> create(OrganisationId brand, String name, String login, Set<Role> roles) {
+        return organisations.registerNewPartner(name).map(partner -> {
+            ask(brand, partner.id());
+            return new Created(
+                    partner,
+                    invitations.invite(
+                            partner.id(),
+                            new Invitee(login, name, roles, true),
+                            unitOfWork.user().accountId()));
+        });
+    }
+
+    /** A new link for the first account of a partner that the signed-in organisation created; empty once that has an account. */
+    public Optional<String> renewLink(String party) {
+        return organisations
+                .partyById(Sql.ascii(party))
+                .flatMap(found -> invitations.renewFirst(found.organisation(), unitOfWork.user()));
+    }
+
+    /** The partner organisation that gave this reference away. */
+    public Optional<Organisation> byReference(String reference) {
+        return reference.matches("[0-9a-f]{32}")
+                ? organisations
+                        .find(new OrganisationId(reference))
+                        .filter(found -> found.kind() == Organisation.Kind.PARTNER)
+                : Optional.empty();
+    }
+
+    /** False when the brand has asked for it before. */
+    public boolean ask(OrganisationId brand, OrganisationId partner) {
+        return unitOfWork.inControlDatabase(session -> {
+            if (Applications.request(session, brand.value(), partner.value()).isPresent()) {
+                return false;
+            }
+            session.persist(new PartnerRequest(
+                    unitOfWork.newId(),
+                    brand.value(),
+                    partner.value(),
+                    unitOfWork.user().accountId(),
+                    unitOfWork.now()));
+            return true;
+        });
+    }
+
+    /** Whether it has no party for the brand, and the operators are not signing for one. */
+    public boolean isAdmissible(OrganisationId brand, OrganisationId partner) {
+        return organisations.findParty(partner, brand).isEmpty()
+                && unitOfWork.inControlDatabase(session -> Applications.request(session, brand.value(), partner.value())
+                        .filter(request -> request.state() != PartnerRequest.State.OPEN)
+                        .isEmpty());
+    }
+
+    /** Takes the request from the operators' list; needs no user. */
+    public void admitted(OrganisationId brand, OrganisationId partner) {
+        unitOfWork.inControlDatabase(session -> {
+            Applications.request(session, brand.value(), partner.value())
+                    .ifPresent(request -> request.moveTo(PartnerRequest.State.ADMITTED));
+            return true;
+        });
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Base64;
+import java.util.List;
+
+/** Writes the entries that admit a partner and authorise it, as one decision. */
+@ApplicationScoped
+class AdmissionEntries {
+    /** @param submission the row in the patron's outbox */
+    record Written(String party, long submission) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Keyring keyring;
+    private final Commitments commitments;
+    private final Outbox outbox;
+
+    @Inject
+    AdmissionEntries(UnitOfWork unitOfWork, Keyring keyring, Commitments commitments, Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.keyring = keyring;
+        this.commitments = commitments;
+        this.outbox = outbox;
+    }
+
+    Written write(Patron patron, Organisation partner, PartnerForm form) {
+        SignedIn who = unitOfWork.user();
+        String party = unitOfWork.newId();
+        PartyKey key = unitOfWork.inDatabaseOf(
+                partner.id(),
+                session -> keyring.partyKey(
+                        session, partner.id(), party, patron.party().tenant()));
+        return unitOfWork.inOwnDatabase(session -> {
+            Admit admission = new Admit(
+                    party,
+                    commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", partner.name())),
+                    key.keyId(),
+                    Base64.getEncoder().encodeToString(key.publicKey()),
+                    patron.right().map(CertifiedAuthorisation::id));
+            List<Statement> both =
+                    List.of(admission, patron.authorisation(unitOfWork.newId(), party, form, unitOfWork.now()));
+            return new Written(
+                    party,
+                    outbox.add(session, who.organisation(), patron.party().id(), "admit", who, both));
+        });
+    }
+}

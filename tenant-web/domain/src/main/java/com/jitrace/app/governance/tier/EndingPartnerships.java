@@ -1,0 +1,93 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.goods.movement.ReclaimingGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Ends the authorisations of a partner and of those below it. A brand takes the stock that is left back, or hands it on. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+public class EndingPartnerships {
+
+    private final ListingTiers tiers;
+    private final ReclaimingGoods reclaiming;
+    private final Revocations revocations;
+    private final Team team;
+    private final SecurityLog log;
+
+    @Inject
+    EndingPartnerships(
+            ListingTiers tiers, ReclaimingGoods reclaiming, Revocations revocations, Team team, SecurityLog log) {
+        this.tiers = tiers;
+        this.reclaiming = reclaiming;
+        this.revocations = revocations;
+        this.team = team;
+        this.log = log;
+    }
+
+    /** The partner first, then all below it; empty when it is not the caller's. A distributor ends only those that it admitted itself. */
+    public List<ListingTiers.TierRow> concerned(String party) {
+        boolean brand = revocations.brandParty().isPresent();
+        List<ListingTiers.TierRow> from = tiers.all().stream()
+                .dropWhile(row -> !row.party().equals(party))
+                .toList();
+        if (from.isEmpty() || (!brand && from.getFirst().level() > 1)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of(from.getFirst()),
+                        from.stream()
+                                .skip(1)
+                                .takeWhile(row -> row.level() > from.getFirst().level()))
+                .toList();
+    }
+
+    /**
+     * It can be repeated, for stock that was left or has come in since.
+     *
+     * @param stockTo for a brand: its own party, or that of the partner who gets the stock; "" leaves it where it is
+     */
+    public Recorded end(String party, String stockTo) {
+        SignedIn admin = team.leader();
+        List<ListingTiers.TierRow> rows = concerned(party);
+        Set<String> parties = rows.stream().map(ListingTiers.TierRow::party).collect(Collectors.toSet());
+        if (rows.isEmpty() || !(stockTo.isEmpty() || canReceive(stockTo, parties))) {
+            return new Recorded.NotRecorded(
+                    List.of(new Refusal("", rows.isEmpty() ? "tiers.unknown" : "tiers.receiver-bad")));
+        }
+        // the stock first: when it cannot go there, nothing has changed yet
+        Recorded stock = stockTo.isEmpty() ? new Recorded.Waiting(List.of(), 0) : reclaiming.reclaim(parties, stockTo);
+        if (!(stock instanceof Recorded.Waiting moved)) {
+            return stock;
+        }
+        List<Long> submissions = Stream.concat(moved.outboxIds().stream(), revocations.revoke(parties).stream())
+                .toList();
+        if (submissions.isEmpty()) {
+            return new Recorded.NotRecorded(List.of(new Refusal("", "tiers.nothing-to-end")));
+        }
+        log.record(admin, SecurityEvent.Kind.PARTNERSHIP_ENDED, rows.getFirst().name());
+        return new Recorded.Waiting(submissions, moved.items());
+    }
+
+    private boolean canReceive(String party, Set<String> ending) {
+        return revocations
+                .brandParty()
+                .filter(own -> own.equals(party)
+                        || (!ending.contains(party)
+                                && tiers.all().stream()
+                                        .anyMatch(row -> row.party().equals(party) && row.isAuthorised())))
+                .isPresent();
+    }
+}

@@ -1,0 +1,78 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds in whose name the signed-in person may admit partners now. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+public class Patrons {
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final Team team;
+    private final ChainRules rules;
+
+    @Inject
+    Patrons(UnitOfWork unitOfWork, Organisations organisations, ReadModel model, Team team, ChainRules rules) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.model = model;
+        this.team = team;
+        this.rules = rules;
+    }
+
+    /** None for a person who is no administrator, and none before rules 3. */
+    public List<Patron> all() {
+        if (!rules.haveBrandPowers() || !team.mayLead()) {
+            return List.of();
+        }
+        List<Patron> all = new ArrayList<>();
+        for (Party party : organisations.parties(unitOfWork.user().organisation())) {
+            String brand =
+                    organisations.find(party.tenant()).map(Organisation::name).orElse("");
+            if (party.tenant().equals(party.organisation())) {
+                all.add(new Patron(party, brand, Optional.empty()));
+            } else {
+                unitOfWork.inOwnDatabase(model::authorisations).stream()
+                        .filter(auth -> auth.toParty().equals(party.id()) && auth.allows("authorise", unitOfWork.now()))
+                        .forEach(auth -> all.add(new Patron(party, brand, Optional.of(auth))));
+            }
+        }
+        return all;
+    }
+
+    SignedIn user() {
+        return unitOfWork.user();
+    }
+
+    /** @param id "" if there is only one */
+    Optional<Patron> find(String id) {
+        List<Patron> all = all();
+        return all.stream()
+                .filter(one -> one.id().equals(id) || (id.isEmpty() && all.size() == 1))
+                .findFirst();
+    }
+
+    /** Why {@link #find} found none. */
+    FieldFault whyNone() {
+        if (!rules.haveBrandPowers()) {
+            return FieldFault.of("", ChainRules.TOO_OLD);
+        }
+        return all().isEmpty() ? FieldFault.of("", "tiers.no-right") : FieldFault.of("under", "tiers.which-right");
+    }
+}

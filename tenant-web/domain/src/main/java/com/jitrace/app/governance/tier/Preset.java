@@ -1,0 +1,38 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Spelling;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The acts that a kind of partner needs for its everyday work, its mistakes and its returns. */
+public enum Preset {
+    DISTRIBUTOR("distributor|wholesaler?|dealer|经销商|代理商|批发商", "correct observe pack receive return sell ship unpack"),
+    SHOP("shop|store|retailer|门店|零售商", "correct observe receive return sell ship unpack"),
+    SUPPLIER("supplier|供应商", "commission correct observe pack receive ship unpack");
+
+    private final String words;
+    private final String acts;
+
+    Preset(String words, String acts) {
+        this.words = words;
+        this.acts = acts;
+    }
+
+    /** By a word for it in English or Chinese. */
+    public static Optional<Preset> named(String word) {
+        return Stream.of(values())
+                .filter(one -> Spelling.fold(word).matches(one.words))
+                .findFirst();
+    }
+
+    /** As entries write them. */
+    public List<String> acts() {
+        return List.of(acts.split(" ", -1));
+    }
+
+    Role role() {
+        return this == SUPPLIER ? Role.SUPPLIER : Role.DISTRIBUTOR;
+    }
+}

@@ -1,0 +1,73 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What the signed-in person's organisation works with, which decides what the console offers; read once in a request. */
+@RequestScoped
+public class OwnTrade {
+    /**
+     * @param parts whether it has part numbers, bills of material, gates or suppliers
+     * @param admits whether it is a partner that may admit partners, or could once
+     * @param shop whether the person works at an open shop
+     */
+    public record Profile(boolean parts, boolean admits, boolean shop, ZoneId zone) {
+        public static final Profile PLAIN = new Profile(false, false, false, ZoneOffset.UTC);
+
+        public Profile withParts() {
+            return new Profile(true, admits, shop, zone);
+        }
+    }
+
+    private static final String QUERY = """
+            SELECT EXISTS (SELECT 1 FROM part_number) OR EXISTS (SELECT 1 FROM bill_of_material) OR EXISTS (SELECT 1 FROM receiving_gate)
+                OR EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%commission%'),
+              EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%authorise%'),
+              EXISTS (SELECT 1 FROM site_staff WHERE account_id = ?),
+              COALESCE((SELECT zone FROM console_zone WHERE zone <> ''), 'UTC')""";
+
+    private final Databases databases;
+    private final Sites sites;
+    private final CurrentUser user;
+    private @Nullable Profile profile;
+
+    @Inject
+    OwnTrade(Databases databases, Sites sites, CurrentUser user) {
+        this.databases = databases;
+        this.sites = sites;
+        this.user = user;
+    }
+
+    public Profile profile() {
+        if (profile == null && user.who().isPresent()) {
+            SignedIn who = user.required();
+            Profile read = databases.of(
+                    who.organisation(),
+                    session -> Sql.of(QUERY, who.accountId())
+                            .list(
+                                    session,
+                                    row -> new Profile(
+                                            row.getBoolean(1),
+                                            row.getBoolean(2),
+                                            row.getBoolean(3),
+                                            ZoneId.of(row.getString(4))))
+                            .getFirst());
+            profile = new Profile(
+                    read.parts(),
+                    read.admits(),
+                    read.shop() && sites.of(who).filter(Site::sells).isPresent(),
+                    read.zone());
+        }
+        return Objects.requireNonNullElse(profile, Profile.PLAIN);
+    }
+}

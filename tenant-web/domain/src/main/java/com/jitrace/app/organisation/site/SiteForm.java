@@ -1,0 +1,106 @@
+package com.jitrace.app.organisation.site;
+
+import com.jitrace.app.geo.TypedPlace;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.text.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A site as it was typed.
+ *
+ * @param kind a word for it in English or Chinese; "" is a shop
+ * @param partner the name or party of the brand's partner that runs it; "" for an own site
+ */
+public record SiteForm(String name, String kind, String region, String city, String gln, String link, String partner) {
+    static final Map<String, String> HEADERS = Map.of(
+            "name", "(site|shop|store|branch)(name)?|filiale|(门店|店铺|仓库|网点)(名称)?|名称|店名",
+            "kind", "type|art|类型",
+            "region", "state|province|bundesland|地区|省|省份",
+            "city", "town|ort|stadt|城市|市",
+            "gln", "globallocationnumber|位置码",
+            "link", "url|website|网址",
+            "partner", "distributor|经销商|所属经销商|合作伙伴");
+
+    private static final int NAME_CHARACTERS_MAX = 120;
+    private static final int CITY_CHARACTERS_MAX = 80;
+    private static final Pattern LINK = Pattern.compile("(https://[^\\s\"<>]{3,292})?");
+    private static final Map<Site.Kind, Pattern> KINDS = Map.of(
+            Site.Kind.WAREHOUSE, Pattern.compile("warehouse|factory|lager|仓库|工厂"),
+            Site.Kind.SHOP, Pattern.compile("|shop|store|laden|门店|商店|店铺"),
+            Site.Kind.ONLINE_SHOP, Pattern.compile("online(shop|store)?|webshop|网店|线上店|电商"));
+
+    public SiteForm {
+        name = oneLine(name);
+        city = oneLine(city);
+        region = region.strip();
+        gln = Spelling.plain(gln).replace(" ", "");
+        link = link.strip();
+        partner = partner.strip();
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("\\p{Cc}+", " ").strip();
+    }
+
+    static SiteForm of(FieldFile.FieldRow row) {
+        return new SiteForm(
+                row.text("name"),
+                row.text("kind"),
+                row.text("region"),
+                row.text("city"),
+                row.text("gln"),
+                row.text("link"),
+                row.text("partner"));
+    }
+
+    TypedPlace place() {
+        return new TypedPlace(region, city);
+    }
+
+    Optional<Site.Kind> knownKind() {
+        return Stream.of(Site.Kind.values())
+                .filter(one -> Objects.requireNonNull(KINDS.get(one))
+                        .matcher(Spelling.fold(kind))
+                        .matches())
+                .findFirst();
+    }
+
+    /** What is wrong with it, apart from its region and its partner. */
+    List<FieldFault> faults() {
+        List<FieldFault> faults = new ArrayList<>();
+        if (name.isEmpty() || name.length() > NAME_CHARACTERS_MAX) {
+            faults.add(FieldFault.of("name", "sites.name-bad", NAME_CHARACTERS_MAX));
+        }
+        if (knownKind().isEmpty()) {
+            faults.add(FieldFault.of("kind", "sites.kind-bad", kind));
+        }
+        if (city.length() > CITY_CHARACTERS_MAX) {
+            faults.add(FieldFault.of("city", "sites.city-long", CITY_CHARACTERS_MAX));
+        }
+        if (!gln.isEmpty() && !isGln()) {
+            faults.add(FieldFault.of("gln", "sites.gln-bad", gln));
+        }
+        if (!LINK.matcher(link).matches()) {
+            faults.add(FieldFault.of("link", "sites.link-bad"));
+        }
+        return faults;
+    }
+
+    /** 13 digits, the last one being the check digit (GS1 General Specifications, 7.9). */
+    private boolean isGln() {
+        return gln.matches("[0-9]{13}")
+                && IntStream.range(0, gln.length())
+                                        .map(at -> (gln.charAt(at) - '0') * (at % 2 == 0 ? 1 : 3))
+                                        .sum()
+                                % 10
+                        == 0;
+    }
+}

@@ -1,0 +1,81 @@
+package com.jitrace.app.organisation.site;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says at which site a person works. A clerk at a shop may sell there, so only an administrator decides it. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class StaffingSites {
+    private final UnitOfWork unitOfWork;
+    private final Team team;
+    private final Sites sites;
+    private final SecurityLog log;
+
+    @Inject
+    StaffingSites(UnitOfWork unitOfWork, Team team, Sites sites, SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.team = team;
+        this.sites = sites;
+        this.log = log;
+    }
+
+    /** The people who can be given a site; none for a person who is no administrator. */
+    public List<Team.Member> candidates() {
+        return team.mayLead() ? active() : List.of();
+    }
+
+    private List<Team.Member> active() {
+        return team.members().stream().filter(member -> !member.disabled()).toList();
+    }
+
+    /** By the id of the site. */
+    public Map<String, List<Team.Member>> staff() {
+        Map<String, String> siteOf = unitOfWork
+                .inOwnDatabase(session -> Sql.of("SELECT account_id, site_id FROM site_staff")
+                        .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return active().stream()
+                .filter(member -> siteOf.containsKey(member.id()))
+                .collect(Collectors.groupingBy(member -> siteOf.getOrDefault(member.id(), "")));
+    }
+
+    /**
+     * False when the organisation has no such person, or no such open site.
+     *
+     * @param site its id or GLN; "" takes the person from his or her site
+     */
+    public boolean assign(String account, String site) {
+        SignedIn admin = team.leader();
+        Optional<Team.Member> member =
+                active().stream().filter(one -> one.id().equals(account)).findFirst();
+        Optional<Site> found = sites.open(admin.organisation(), site);
+        if (member.isEmpty() || (found.isEmpty() && !site.isEmpty())) {
+            return false;
+        }
+        unitOfWork.inOwnDatabase(session -> {
+            found.map(one -> Sql.of("REPLACE INTO site_staff (account_id, site_id) VALUES (?, ?)", account, one.id()))
+                    .orElseGet(() -> Sql.of("DELETE FROM site_staff WHERE account_id = ?", account))
+                    .execute(session);
+            return true;
+        });
+        log.record(
+                admin,
+                SecurityEvent.Kind.SITE,
+                member.get().login() + " " + found.map(Site::name).orElse("-"));
+        return true;
+    }
+}

@@ -1,0 +1,28 @@
+package com.jitrace.app.sync.chainstatus;
+
+/** The version of the rules that all nodes of the network know; the operators raise it after an upgrade (docs/spec/entries.md). */
+public record ChainRules(int version) {
+    public static final ChainRules FIRST = new ChainRules(1);
+    public static final ChainRules NEWEST = new ChainRules(3);
+
+    /** Key of the text for what needs newer rules than the network has. */
+    public static final String TOO_OLD = "rules.too-old";
+
+    private static final int BRAND_POWERS = 3;
+
+    public static ChainRules read(String setting) {
+        if (!setting.strip().matches("[1-" + NEWEST.version + "]")) {
+            throw new IllegalArgumentException("JITRACE_CHAIN_RULES is 1 to " + NEWEST.version + ", not " + setting);
+        }
+        return new ChainRules(Integer.parseInt(setting.strip()));
+    }
+
+    public boolean haveRenounce() {
+        return version > FIRST.version;
+    }
+
+    /** Whether brands can admit partners, revoke below them, take goods back, name lots later and repair sold items. */
+    public boolean haveBrandPowers() {
+        return version >= BRAND_POWERS;
+    }
+}

@@ -1,0 +1,32 @@
+package com.jitrace.app.geo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedAreasTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Sichuan, Chongqing | CN-CQ CN-SC",
+                "四川省、重庆，德国 | CN-CQ CN-SC DE",
+                "de-hh FR | DE-HH FR",
+                "Hamburg, Germany | DE-HH",
+                "* | *"
+            })
+    void placesAreReadByNameOrCode(String typed, String codes) {
+        assertThat(TypedAreas.read(typed)).isEqualTo(new TypedAreas(Set.of(codes.split(" ", -1)), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"Sichuan, Atlantis | Atlantis", "Georgia | Georgia", "*, DE | *"})
+    void whatNamesNoPlaceOrSeveralIsNotGuessed(String typed, String unread) {
+        assertThat(TypedAreas.read(typed).unread()).containsExactly(unread);
+    }
+}

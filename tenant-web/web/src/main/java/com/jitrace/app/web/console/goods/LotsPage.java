@@ -1,0 +1,144 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.lot.DatingLots;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.Part;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the brand's lots, and stores their days. */
+@Named
+@RequestScoped
+public class LotsPage {
+    private final DatingLots dating;
+    private final ListMessages messages;
+    private final Phrases phrases;
+    private final Here here;
+    private final Clock clock;
+    private String product = "";
+    private String lot = "";
+    private String made = "";
+    private String expires = "";
+    private String bestbefore = "";
+    private @Nullable Part file;
+    private @Nullable ListPage<DatingLots.LotRow> page;
+
+    @Inject
+    LotsPage(DatingLots dating, ListMessages messages, Phrases phrases, Here here, Clock clock) {
+        this.dating = dating;
+        this.messages = messages;
+        this.phrases = phrases;
+        this.here = here;
+        this.clock = clock;
+    }
+
+    @PostConstruct
+    void begin() {
+        for (DatingLots.LotRow row :
+                here.text("id").isEmpty() ? List.<DatingLots.LotRow>of() : dating.list(here.text("id"), 0, 1)) {
+            product = row.productId();
+            lot = row.label();
+            made = LotDays.text(row.days().made());
+            expires = LotDays.text(row.days().expires());
+            bestbefore = LotDays.text(row.days().bestBefore());
+        }
+    }
+
+    public ListPage<DatingLots.LotRow> page() {
+        if (page == null) {
+            page = ListPage.of(
+                    dating.count(here.text("q")),
+                    here.pageNumber(),
+                    offset -> dating.list(here.text("q"), offset, ListPage.ROWS_MAX));
+        }
+        return page;
+    }
+
+    public String made(DatingLots.LotRow row) {
+        return row.days().made().map(phrases::date).orElse("");
+    }
+
+    public String expires(DatingLots.LotRow row) {
+        return row.days().expires().map(phrases::date).orElse("");
+    }
+
+    public String bestBefore(DatingLots.LotRow row) {
+        return row.days().bestBefore().map(phrases::date).orElse("");
+    }
+
+    public boolean isExpired(DatingLots.LotRow row) {
+        return row.days().isExpiredOn(phrases.localDay(clock.millis()));
+    }
+
+    /** An empty field removes a day only where the form showed it. */
+    public @Nullable String save() {
+        Map<String, String> days =
+                new HashMap<>(Map.of(LotForm.MADE, made, LotForm.EXPIRES, expires, LotForm.BEST_BEFORE, bestbefore));
+        days.values().removeIf(day -> day.isBlank() && here.text("id").isEmpty());
+        return messages.tell("lots", "lots.saved", dating.save(new LotForm(product, lot, days)));
+    }
+
+    public @Nullable String take() {
+        return messages.take("lots", "lots.taken-file", file, dating::take);
+    }
+
+    public String getProduct() {
+        return product;
+    }
+
+    public void setProduct(@Nullable String product) {
+        this.product = product == null ? "" : product;
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = lot == null ? "" : lot;
+    }
+
+    public String getMade() {
+        return made;
+    }
+
+    public void setMade(@Nullable String made) {
+        this.made = made == null ? "" : made;
+    }
+
+    public String getExpires() {
+        return expires;
+    }
+
+    public void setExpires(@Nullable String expires) {
+        this.expires = expires == null ? "" : expires;
+    }
+
+    public String getBestbefore() {
+        return bestbefore;
+    }
+
+    public void setBestbefore(@Nullable String bestbefore) {
+        this.bestbefore = bestbefore == null ? "" : bestbefore;
+    }
+
+    public @Nullable Part getFile() {
+        return file;
+    }
+
+    public void setFile(@Nullable Part file) {
+        this.file = file;
+    }
+}

@@ -1,0 +1,172 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.governance.tier.AdmittingByFile;
+import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.governance.tier.Patron;
+import com.jitrace.app.governance.tier.Patrons;
+import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.Part;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Admits partners, one by one or from a file. */
+@Named
+@RequestScoped
+public class AdmissionForm {
+    private final Patrons patrons;
+    private final AdmittingPartners admitting;
+    private final AdmittingByFile files;
+    private final ListMessages messages;
+    private final Shell shell;
+    private String under = "";
+    private String name = "";
+    private String login = "";
+    private String reference = "";
+    private String places = "";
+    private String link = "";
+    private String kind = Preset.DISTRIBUTOR.name();
+    private int days = PartnerForm.USUAL_DAYS;
+    private boolean admits;
+    private @Nullable Part file;
+    private @Nullable List<Patron> all;
+
+    @Inject
+    AdmissionForm(
+            Patrons patrons, AdmittingPartners admitting, AdmittingByFile files, ListMessages messages, Shell shell) {
+        this.patrons = patrons;
+        this.admitting = admitting;
+        this.files = files;
+        this.messages = messages;
+        this.shell = shell;
+    }
+
+    public List<Patron> patrons() {
+        if (all == null) {
+            all = patrons.all();
+        }
+        return all;
+    }
+
+    public boolean isRightOffered() {
+        return patrons().stream().anyMatch(Patron::canPassTheRightOn);
+    }
+
+    /** The brand, and the places of the right. */
+    public String words(Patron patron) {
+        return patron.brand()
+                + patron.right()
+                        .map(right -> " · " + String.join(", ", right.regions()))
+                        .orElse("");
+    }
+
+    public @Nullable String admit() {
+        return switch (admitting.admit(under, new PartnerForm(name, login, reference, kind, places, days, admits))) {
+            case AdmittingPartners.NotAdmitted not -> messages.refuse(not.faults());
+            case AdmittingPartners.Admitted admitted ->
+                admitted.token().isPresent()
+                        ? show(admitted.token().get())
+                        : shell.go("tiers", "tiers.admitted", admitted.name());
+        };
+    }
+
+    public @Nullable String renew(String party) {
+        Optional<String> token = admitting.renewLink(party);
+        return token.isPresent() ? show(token.get()) : shell.refuse(shell.say("tiers.no-link"));
+    }
+
+    private @Nullable String show(String token) {
+        link = shell.site() + "/console/join.xhtml?token=" + token;
+        name = "";
+        login = "";
+        places = "";
+        return null;
+    }
+
+    /** The link for a new partner's first account; shown only in this answer. */
+    public String link() {
+        return link;
+    }
+
+    public @Nullable String take() {
+        return messages.take("tiers", "tiers.taken-file", file, bytes -> files.start(under, bytes));
+    }
+
+    public String getUnder() {
+        return under;
+    }
+
+    public void setUnder(@Nullable String under) {
+        this.under = under == null ? "" : under;
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = name == null ? "" : name;
+    }
+
+    public String getLogin() {
+        return login;
+    }
+
+    public void setLogin(@Nullable String login) {
+        this.login = login == null ? "" : login;
+    }
+
+    public String getReference() {
+        return reference;
+    }
+
+    public void setReference(@Nullable String reference) {
+        this.reference = reference == null ? "" : reference;
+    }
+
+    public String getKind() {
+        return kind;
+    }
+
+    public void setKind(@Nullable String kind) {
+        this.kind = kind == null ? "" : kind;
+    }
+
+    public String getPlaces() {
+        return places;
+    }
+
+    public void setPlaces(@Nullable String places) {
+        this.places = places == null ? "" : places;
+    }
+
+    public int getDays() {
+        return days;
+    }
+
+    public void setDays(int days) {
+        this.days = days;
+    }
+
+    public boolean isAdmits() {
+        return admits;
+    }
+
+    public void setAdmits(boolean admits) {
+        this.admits = admits;
+    }
+
+    public @Nullable Part getFile() {
+        return file;
+    }
+
+    public void setFile(@Nullable Part file) {
+        this.file = file;
+    }
+}

@@ -1,0 +1,88 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.governance.tier.EndingPartnerships;
+import com.jitrace.app.governance.tier.ListingTiers;
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Ends a partnership after the partner's name was typed as a confirmation. */
+@Named
+@RequestScoped
+public class PartnershipEndForm {
+    private final EndingPartnerships ending;
+    private final KnownNames names;
+    private final MovementOutcome outcome;
+    private final Here here;
+    private final Shell shell;
+    private String typed = "";
+    private String to = "";
+    private @Nullable List<ListingTiers.TierRow> concerned;
+
+    @Inject
+    PartnershipEndForm(EndingPartnerships ending, KnownNames names, MovementOutcome outcome, Here here, Shell shell) {
+        this.ending = ending;
+        this.names = names;
+        this.outcome = outcome;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        to = items() > 0 ? ownParty() : "";
+    }
+
+    /** The partner, and those below it. */
+    public List<ListingTiers.TierRow> concerned() {
+        if (concerned == null) {
+            concerned = ending.concerned(here.text("partner"));
+        }
+        return concerned;
+    }
+
+    public long items() {
+        return concerned().stream().mapToLong(ListingTiers.TierRow::items).sum();
+    }
+
+    public String ownParty() {
+        return names.ownParties().getFirst();
+    }
+
+    /** Those of the partners that can take the stock over. */
+    public List<ListingTiers.TierRow> receivers(List<ListingTiers.TierRow> all) {
+        return all.stream()
+                .filter(row -> row.isAuthorised() && !concerned().contains(row))
+                .toList();
+    }
+
+    public @Nullable String end() {
+        if (concerned().isEmpty() || !concerned().getFirst().name().equalsIgnoreCase(typed.strip())) {
+            return shell.refuseAt("typed", shell.say("tiers.not-confirmed"));
+        }
+        return outcome.tell("tiers", "end", ending.end(here.text("partner"), to));
+    }
+
+    public String getTyped() {
+        return typed;
+    }
+
+    public void setTyped(@Nullable String typed) {
+        this.typed = typed == null ? "" : typed;
+    }
+
+    public String getTo() {
+        return to;
+    }
+
+    public void setTo(@Nullable String to) {
+        this.to = to == null ? "" : to;
+    }
+}

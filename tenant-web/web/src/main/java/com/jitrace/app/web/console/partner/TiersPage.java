@@ -1,0 +1,70 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.governance.tier.ListingTiers;
+import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.text.Spelling;
+import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the partners as a tree. */
+@Named
+@RequestScoped
+public class TiersPage {
+    private final ListingTiers tiers;
+    private final Phrases phrases;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable List<ListingTiers.TierRow> all;
+
+    @Inject
+    TiersPage(ListingTiers tiers, Phrases phrases, Here here, Shell shell) {
+        this.tiers = tiers;
+        this.phrases = phrases;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<ListingTiers.TierRow> all() {
+        if (all == null) {
+            all = tiers.all();
+        }
+        return all;
+    }
+
+    public ListPage<ListingTiers.TierRow> page() {
+        String wanted = Spelling.fold(here.text("q"));
+        return ListPage.of(
+                all().stream()
+                        .filter(row -> Spelling.fold(row.name()).contains(wanted))
+                        .toList(),
+                here.pageNumber());
+    }
+
+    /** Where it stands in the tree, in words. */
+    public String position(ListingTiers.TierRow row) {
+        return Stream.of(
+                        row.brand().equals(shell.organisation()) ? "" : shell.say("tiers.for", row.brand()),
+                        all().stream()
+                                .filter(one -> one.party().equals(row.parent()))
+                                .map(one -> shell.say("tiers.below", one.name()))
+                                .findFirst()
+                                .orElse(""),
+                        row.admitsOthers() ? shell.say("tiers.admits-short") : "")
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    public String regions(ListingTiers.TierRow row) {
+        return row.regions().contains("*")
+                ? shell.say("partners.everywhere")
+                : phrases.some(row.regions().stream().map(phrases::region).toList());
+    }
+}

@@ -1,0 +1,165 @@
+package com.jitrace.app.web.console.site;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteForm;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.Part;
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Adds, changes and closes sites, takes a file of them, and sets the time zone. */
+@Named
+@RequestScoped
+public class SitesPage {
+    private final ManagingSites managing;
+    private final SiteList list;
+    private final ListMessages messages;
+    private final Here here;
+    private final Shell shell;
+    private String name = "";
+    private String region = "";
+    private String city = "";
+    private String gln = "";
+    private String link = "";
+    private String partner = "";
+    private String zone = "";
+    private String kind = Site.Kind.SHOP.name();
+    private @Nullable Part file;
+
+    @Inject
+    SitesPage(ManagingSites managing, SiteList list, ListMessages messages, Here here, Shell shell) {
+        this.managing = managing;
+        this.list = list;
+        this.messages = messages;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        zone = shell.zone().getId();
+        for (Site site : list.chosen()) {
+            name = site.name();
+            kind = site.kind().name();
+            region = site.region() + " · "
+                    + Regions.name(site.region(), shell.text().language());
+            city = site.city();
+            gln = site.gln();
+            link = site.link();
+            partner = site.party();
+        }
+    }
+
+    public @Nullable String save() {
+        return messages.tell(
+                "sites",
+                "sites.saved",
+                managing.save(here.text("id"), new SiteForm(name, kind, region, city, gln, link, partner)));
+    }
+
+    public @Nullable String take() {
+        return messages.take("sites", "sites.taken-file", file, managing::take);
+    }
+
+    public @Nullable String close() {
+        return managing.close(here.text("id"))
+                ? shell.go("sites", "sites.closed")
+                : shell.refuse(shell.say("sites.unknown"));
+    }
+
+    /** Those that are named after a place, and the present one. */
+    public List<String> zones() {
+        return ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> id.matches("(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific)/.*|UTC")
+                        || id.equals(shell.zone().getId()))
+                .sorted()
+                .toList();
+    }
+
+    public @Nullable String chooseZone() {
+        return managing.chooseZone(zone)
+                ? shell.go("sites", "sites.zone-saved")
+                : shell.refuseAt("zone", shell.say("table.zone-unknown"));
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = name == null ? "" : name;
+    }
+
+    public String getKind() {
+        return kind;
+    }
+
+    public void setKind(@Nullable String kind) {
+        this.kind = kind == null ? "" : kind;
+    }
+
+    public String getRegion() {
+        return region;
+    }
+
+    public void setRegion(@Nullable String region) {
+        this.region = region == null ? "" : region;
+    }
+
+    public String getCity() {
+        return city;
+    }
+
+    public void setCity(@Nullable String city) {
+        this.city = city == null ? "" : city;
+    }
+
+    public String getGln() {
+        return gln;
+    }
+
+    public void setGln(@Nullable String gln) {
+        this.gln = gln == null ? "" : gln;
+    }
+
+    public String getLink() {
+        return link;
+    }
+
+    public void setLink(@Nullable String link) {
+        this.link = link == null ? "" : link;
+    }
+
+    public String getPartner() {
+        return partner;
+    }
+
+    public void setPartner(@Nullable String partner) {
+        this.partner = partner == null ? "" : partner;
+    }
+
+    public String getZone() {
+        return zone;
+    }
+
+    public void setZone(@Nullable String zone) {
+        this.zone = zone == null ? "" : zone;
+    }
+
+    public @Nullable Part getFile() {
+        return file;
+    }
+
+    public void setFile(@Nullable Part file) {
+        this.file = file;
+    }
+}

@@ -1,0 +1,69 @@
+package com.jitrace.app.web.console.site;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.movement.SellingAtShops;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Sells by one scan at the person's shop, and takes sales back. */
+@Named
+@RequestScoped
+public class TillPage {
+    private final SellingAtShops selling;
+    private final MovementOutcome outcome;
+    private final Shell shell;
+    private String code = "";
+    private String returned = "";
+    private @Nullable String shop;
+
+    @Inject
+    TillPage(SellingAtShops selling, MovementOutcome outcome, Shell shell) {
+        this.selling = selling;
+        this.outcome = outcome;
+        this.shell = shell;
+    }
+
+    /** Name and place of the person's shop, or "". */
+    public String shop() {
+        if (shop == null) {
+            shop = selling.shop()
+                    .map(site -> site.name() + " · "
+                            + Regions.withCity(
+                                    site.city(), site.region(), shell.text().language()))
+                    .orElse("");
+        }
+        return shop;
+    }
+
+    /** The field is empty again also after a refusal, because a scanner would add the next code to it. */
+    public @Nullable String sell() {
+        Selection.Codes scanned = Selection.Codes.of(code);
+        code = "";
+        return outcome.tell("sell", "sell", selling.sell(scanned));
+    }
+
+    public @Nullable String takeBack() {
+        return outcome.tell("sell", "return", selling.takeBack(Selection.Codes.of(returned)));
+    }
+
+    public String getCode() {
+        return code;
+    }
+
+    public void setCode(@Nullable String code) {
+        this.code = code == null ? "" : code;
+    }
+
+    public String getReturned() {
+        return returned;
+    }
+
+    public void setReturned(@Nullable String returned) {
+        this.returned = returned == null ? "" : returned;
+    }
+}

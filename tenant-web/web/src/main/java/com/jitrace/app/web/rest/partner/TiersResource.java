@@ -1,0 +1,193 @@
+package com.jitrace.app.web.rest.partner;
+
+import com.jitrace.app.governance.tier.AdmittingByFile;
+import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.EndingPartnerships;
+import com.jitrace.app.governance.tier.ListingTiers;
+import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The partners that a brand or a distributor admits itself. */
+@Path("tiers")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+public class TiersResource {
+    private static final String UNDER = "For a distributor with several rights to admit: the id of the authorisation";
+
+    public record TierAnswer(
+            String party,
+            String name,
+            String brand,
+
+            @Schema(description = "The party that admitted it; empty for the brand and the operators")
+            String parent,
+
+            @Schema(description = "Of its authorisations that have not ended")
+            List<String> regions,
+
+            long sites,
+
+            @Schema(description = "That it holds or expects; 0 in a distributor's list")
+            long items,
+
+            @Schema(description = "Whether it has an account")
+            boolean joined) {}
+
+    @Schema(description = "name and login for a new organisation, or organisation for one that is here")
+    public record AdmissionRequest(
+            Optional<String> name,
+
+            @Schema(description = "The sign-in name of its first account")
+            Optional<String> login,
+
+            @Schema(description = "The reference of an existing organisation")
+            Optional<String> organisation,
+
+            @Schema(description = "DISTRIBUTOR, SHOP or SUPPLIER")
+            String preset,
+
+            @Schema(description = "Countries and regions by name or code, or only *; a distributor may leave them out")
+            Optional<List<String>> places,
+
+            @Schema(description = "365 if it is left out") Optional<Integer> days,
+
+            @Schema(description = "Whether it may admit partners of its own")
+            Optional<Boolean> admits,
+
+            @Schema(description = UNDER) Optional<String> under) {}
+
+    public record AdmissionAnswer(
+            List<Long> submissions,
+            String party,
+
+            @Schema(description = "For a new organisation: opens its first account; it cannot be shown again")
+            Optional<String> token) {}
+
+    public record PartnerLink(
+            @Schema(description = "Opens its first account; earlier links end")
+            String token) {}
+
+    public record PartnershipEnd(
+            @Schema(description = "For a brand: its own party, or the partner that gets the stock")
+            Optional<String> stockTo) {}
+
+    @Inject
+    private ListingTiers tiers;
+
+    @Inject
+    private AdmittingPartners admitting;
+
+    @Inject
+    private AdmittingByFile files;
+
+    @Inject
+    private EndingPartnerships ending;
+
+    @GET
+    @Operation(
+            operationId = "listTiers",
+            summary = "List partners as a tree",
+            description = "Each partner is followed by those below it.")
+    public List<TierAnswer> all() {
+        return tiers.all().stream()
+                .map(row -> new TierAnswer(
+                        row.party(),
+                        row.name(),
+                        row.brand(),
+                        row.parent(),
+                        row.regions(),
+                        row.sites(),
+                        row.items(),
+                        row.joined()))
+                .toList();
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.PARTNERS)
+    @Operation(operationId = "admitOwnPartner", summary = "Admit and authorise a partner")
+    @APIResponseSchema(value = AdmissionAnswer.class, responseCode = "202")
+    public Response admit(AdmissionRequest request) {
+        PartnerForm form = new PartnerForm(
+                request.name().orElse(""),
+                request.login().orElse(""),
+                request.organisation().orElse(""),
+                request.preset(),
+                String.join(";", request.places().orElse(List.of())),
+                request.days().orElse(PartnerForm.USUAL_DAYS),
+                request.admits().orElse(false));
+        return switch (admitting.admit(request.under().orElse(""), form)) {
+            case AdmittingPartners.Admitted admitted ->
+                Answers.accepted(
+                        new AdmissionAnswer(List.of(admitted.submission()), admitted.party(), admitted.token()),
+                        admitted.submission());
+            case AdmittingPartners.NotAdmitted not -> ListAnswer.refused(not.faults());
+        };
+    }
+
+    @POST
+    @Path("imports")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.PARTNERS)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "importPartners",
+            summary = "Admit partners from CSV or XLSX",
+            description =
+                    "The columns are name, login, kind, places, days and admits. The only id in the answer is that of the job.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response take(
+            @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under, byte[] file) {
+        return ListAnswer.of(files.start(under, file));
+    }
+
+    @POST
+    @Path("{party}/links")
+    @NeedsScope(Scope.PARTNERS)
+    @Operation(operationId = "renewPartnerLink", summary = "Make a new link for a partner's first account")
+    public PartnerLink link(@PathParam("party") String party) {
+        return admitting.renewLink(party).map(PartnerLink::new).orElseThrow(Requests::notFound);
+    }
+
+    @POST
+    @Path("{party}/endings")
+    @Consumes("application/json")
+    @NeedsScope(Scope.PARTNERS)
+    @Operation(
+            operationId = "endPartnership",
+            summary = "End a partnership",
+            description = "Also of the partners below it.")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response end(@PathParam("party") String party, PartnershipEnd request) {
+        if (ending.concerned(party).isEmpty()) {
+            throw Requests.notFound();
+        }
+        return Answers.recorded(ending.end(party, request.stockTo().orElse("")));
+    }
+}

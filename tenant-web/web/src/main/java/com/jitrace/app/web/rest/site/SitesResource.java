@@ -1,0 +1,168 @@
+package com.jitrace.app.web.rest.site;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteForm;
+import com.jitrace.app.organisation.site.StaffingSites;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The warehouses and shops of the signed-in organisation. */
+@Path("sites")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class SitesResource {
+    private static final int ROWS_MAX = 2_000;
+
+    public record SiteAnswer(
+            String id,
+
+            @Schema(description = "In a brand's list the party that runs it; empty for an own site")
+            String partner,
+
+            Site.Kind kind,
+            String name,
+            String region,
+            String city,
+            String gln,
+            String link,
+            boolean closed,
+
+            @Schema(description = "false when another organisation keeps its data")
+            boolean editable) {
+        static SiteAnswer of(Site site) {
+            return new SiteAnswer(
+                    site.id(),
+                    site.party(),
+                    site.kind(),
+                    site.name(),
+                    site.region(),
+                    site.city(),
+                    site.gln(),
+                    site.link(),
+                    site.closed(),
+                    site.editable());
+        }
+    }
+
+    public record SiteRequest(
+            @Schema(description = "Of the site to change; without it, its GLN or its name and place find it")
+            Optional<String> id,
+
+            String name,
+
+            @Schema(description = "SHOP, ONLINE_SHOP or WAREHOUSE")
+            String kind,
+
+            @Schema(description = "An ISO 3166-2 code, or a name that only one region has")
+            String region,
+
+            Optional<String> city,
+            Optional<String> gln,
+            Optional<String> link,
+
+            @Schema(description = "For a brand: the party or name of the partner that runs it")
+            Optional<String> partner) {}
+
+    public record StaffRequest(
+            @Schema(description = "The person's id, from /people")
+            String account,
+
+            @Schema(description = "Its id or GLN; empty for none")
+            String site) {}
+
+    @Inject
+    private ManagingSites managing;
+
+    @Inject
+    private StaffingSites staffing;
+
+    @GET
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
+    @Operation(
+            operationId = "listSites",
+            summary = "List sites",
+            description = "By name; a brand also gets the shops of its partners.")
+    @APIResponseSchema(value = SiteAnswer[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(
+                ROWS_MAX, offset -> managing.all().stream().skip(offset).toList(), SiteAnswer::of);
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.PARTNERS)
+    @Operation(operationId = "writeSite", summary = "Add or change a site")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response write(SiteRequest site) {
+        return ListAnswer.of(managing.save(
+                site.id().orElse(""),
+                new SiteForm(
+                        site.name(),
+                        site.kind(),
+                        site.region(),
+                        site.city().orElse(""),
+                        site.gln().orElse(""),
+                        site.link().orElse(""),
+                        site.partner().orElse(""))));
+    }
+
+    @POST
+    @Path("imports")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.PARTNERS)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "importSites",
+            summary = "Import sites from CSV or XLSX",
+            description = "The columns are name, kind, region, city, gln, link and partner.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response take(byte[] file) {
+        return ListAnswer.of(managing.take(file));
+    }
+
+    @DELETE
+    @Path("{id}")
+    @NeedsScope(Scope.PARTNERS)
+    @Operation(operationId = "closeSite", summary = "Close a site")
+    public void close(@PathParam("id") String id) {
+        if (!managing.close(id)) {
+            throw Requests.notFound();
+        }
+    }
+
+    @POST
+    @Path("staff")
+    @Consumes("application/json")
+    @Operation(
+            operationId = "assignSite",
+            summary = "Say at which site a person works",
+            description = "For administrators.")
+    public void assign(StaffRequest request) {
+        if (!staffing.assign(request.account(), request.site())) {
+            throw Requests.notFound();
+        }
+    }
+}

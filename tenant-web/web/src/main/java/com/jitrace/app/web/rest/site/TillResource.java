@@ -1,0 +1,54 @@
+package com.jitrace.app.web.rest.site;
+
+import com.jitrace.app.goods.movement.SellingAtShops;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** Sales and returns at the caller's own shop. */
+@Path("till")
+@Produces("application/json")
+@Consumes("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.CLERK})
+public class TillResource {
+    public record TillRequest(List<String> codes) {}
+
+    @Inject
+    private SellingAtShops selling;
+
+    @POST
+    @Path("sales")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "sellAtShop", summary = "Sell at the caller's shop")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response sell(TillRequest request, @BeanParam AnswerLanguage language) {
+        return Answers.recorded(selling.sell(new Selection.Codes(request.codes())), language.chosen(), Map.of());
+    }
+
+    @POST
+    @Path("returns")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "returnAtShop", summary = "Take a sale back at the caller's shop")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response takeBack(TillRequest request, @BeanParam AnswerLanguage language) {
+        return Answers.recorded(selling.takeBack(new Selection.Codes(request.codes())), language.chosen(), Map.of());
+    }
+}

@@ -1,0 +1,24 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.testing.Batch;
+
+/** What the page of an item shows to an English reader. */
+public final class ShownItems {
+    private ShownItems() {}
+
+    public static ItemPage page(Batch batch, int index) {
+        TestApplication application = TestApplication.running();
+        String code = batch.code(index);
+        PageRequest asked = PageRequest.of(
+                Address.ofPath("/c/" + code).orElseThrow(),
+                "https://check.example",
+                Language.ENGLISH,
+                parameter -> null);
+        return application
+                .the(PageMaker.class)
+                .page(application.the(Verifying.class).verify(code), asked);
+    }
+}
