@@ -121,7 +121,7 @@ class BetweenOrganisationsIT {
         WINE.sell(WINE.items(5, 5));
         assertThat(WINE.shop().as(Role.CLERK, compare).refusals())
                 .extracting(Refusal::code)
-                .containsExactly("assembly.item-not-here");
+                .containsExactly("assembly.item-sold");
     }
 
     @Test

@@ -97,7 +97,7 @@ class DeliveriesIT {
     }
 
     @Test
-    void aLostPalletIsOneReportAndOneDecision() {
+    void allCasesOfALostPalletAreWrittenOffByOneDecision() {
         String first = SENDER.record("packings", wine.items(0, 5)).getString("unit");
         String second = SENDER.record("packings", wine.items(6, 11)).getString("unit");
         String pallet = SENDER.record("packings", Body.of("unit", first)).getString("unit");
@@ -106,7 +106,7 @@ class DeliveriesIT {
 
         RECEIVER.post("receipts", counted(Body.codes().and("missing", List.of(pallet))))
                 .expect(200);
-        assertBothSee("MISSING 0-11 ON_THE_WAY");
+        assertBothSee("MISSING 0-5 ON_THE_WAY", "MISSING 6-11 ON_THE_WAY");
 
         decide(SENDER, 0, "WRITE_OFF");
         assertThat(List.of(wine.state(0), wine.state(11))).containsOnly("CANCELLED");

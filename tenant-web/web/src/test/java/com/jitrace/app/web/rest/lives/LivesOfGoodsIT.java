@@ -36,6 +36,10 @@ import org.junit.jupiter.api.Test;
 class LivesOfGoodsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final int LIVES = TestSize.of("lives.count", 1_000, 20);
+
+    /** So many lives share a product, and take their steps at the same time. */
+    private static final int GROUP = Math.min(50, LIVES / 2);
+
     private static final int ITEMS_PER_LIFE = 4;
     private static final int ROUNDS = 12;
     private static final int LOTS = 3;
@@ -53,10 +57,10 @@ class LivesOfGoodsIT {
     @Test
     void stockAndRecallsAgreeWithTheModel() {
         List<String> partners = authorisePartners();
-        release("Torch", 0);
-        release("Radio", LIVES / 2);
+        IntStream.range(0, LIVES / GROUP).forEach(group -> release("Torch " + group, group * GROUP));
         for (int round = 1; round <= ROUNDS; round++) {
-            stepAll();
+            IntStream.range(0, LIVES / GROUP)
+                    .forEach(group -> stepAll(lives.subList(group * GROUP, (group + 1) * GROUP)));
             if (round == ROUNDS / 2) {
                 end(partners.get(0), brand.party);
             } else if (round == ROUNDS - 2) {
@@ -89,18 +93,18 @@ class LivesOfGoodsIT {
         return all;
     }
 
-    /** Half of the lives. Both products have lots of the same numbers, and the first item of each life has a cell. */
+    /** One group of lives. All products have lots of the same numbers, and the first item of each life has a cell. */
     private void release(String name, int firstLife) {
-        Batch batch = brand.issued(brand.product(name), LIVES / 2 * ITEMS_PER_LIFE);
+        Batch batch = brand.issued(brand.product(name), GROUP * ITEMS_PER_LIFE);
         admin.post(
                         "releases",
-                        cells.items(firstLife, firstLife + LIVES / 2 - 1)
+                        cells.items(firstLife, firstLife + GROUP - 1)
                                 .and("lot", "C-" + name)
                                 .in("DE-HH"))
                 .expect(202);
         admin.post(
                         "releases",
-                        cells.items(LIVES + firstLife, LIVES + firstLife + LIVES / 2 - 1)
+                        cells.items(LIVES + firstLife, LIVES + firstLife + GROUP - 1)
                                 .and("lot", "C-Spare")
                                 .in("DE-HH"))
                 .expect(202);
@@ -115,7 +119,7 @@ class LivesOfGoodsIT {
         Body line = Body.of("part", cells.product()).and("quantity", 1).and("tracing", "PIECE");
         admin.post("assemblies/bills/" + batch.product(), Body.of("lines", List.of(line)))
                 .expect(201);
-        for (int life = 0; life < LIVES / 2; life++) {
+        for (int life = 0; life < GROUP; life++) {
             List<ModelItem> own = items.subList(life * ITEMS_PER_LIFE, (life + 1) * ITEMS_PER_LIFE);
             own.getFirst().part = cells.code(firstLife + life);
             admin.post(
@@ -129,9 +133,9 @@ class LivesOfGoodsIT {
         APPLICATION.settleAndPublish();
     }
 
-    private void stepAll() {
+    private void stepAll(List<Life> group) {
         List<Life.Sent> round =
-                lives.stream().flatMap(life -> life.step().stream()).toList();
+                group.stream().flatMap(life -> life.step().stream()).toList();
         APPLICATION.settleAndPublish();
         for (Life.Sent sent : round) {
             steps.merge(sent.step(), 1, Integer::sum);
