@@ -21,6 +21,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Creates batches of codes through the REST API, of which a quarter is sold and a quarter released; and draws random questions about their codes. */
 final class IssuedCodes {
@@ -31,6 +33,7 @@ final class IssuedCodes {
     private static final long A_DAY_MILLIS = 86_400_000;
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
     private static final String BRAND = "Domaine du Moulin";
+    private static final String HERE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}";
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
@@ -45,6 +48,10 @@ final class IssuedCodes {
         this.distributor = Client.of(url, "distributor");
         this.product =
                 brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("id");
+    }
+
+    String gtin() {
+        return brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("gtin");
     }
 
     /** Grants the codes for the orders. */
@@ -65,7 +72,9 @@ final class IssuedCodes {
     /** Orders a batch, moves its first half, and returns questions about {@code sampled} random codes. */
     List<Question> batch(int codes, int sampled, long seed) throws IOException {
         String ref = ordered(codes);
-        move(ref, codes / 4, codes / 2);
+        release(ref, codes / 2);
+        deliver(ref, codes / 4);
+        ranges(ref, codes / 4).forEach(range -> distributor.postFinal("/api/v1/sales", range + HERE));
         Path list = brand.export(ref, "{\"format\":\"csv\"}");
         List<Question> questions = new ArrayList<>();
         int[] drawn = new Random(seed)
@@ -89,16 +98,23 @@ final class IssuedCodes {
         return questions;
     }
 
+    /** Orders a batch and brings all of it to the distributor; returns the codes. */
+    List<String> inStock(int codes) throws IOException {
+        String ref = ordered(codes);
+        release(ref, codes);
+        deliver(ref, codes);
+        Path list = brand.export(ref, "{\"format\":\"csv\"}");
+        try (Stream<String> lines = Files.lines(list)) {
+            return lines.skip(1).map(line -> line.split(",", -1)[2]).toList();
+        } finally {
+            Files.delete(list);
+        }
+    }
+
     /** The projection of the licence takes a moment after the submission is final, so the first order may be refused. */
     private String ordered(int codes) {
-        List<HttpResponse<String>> answers = new ArrayList<>();
-        Deadline.await(SHOWN_WITHIN, () -> {
-            answers.add(brand.tell("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + codes + "}"));
-            return answers.get(answers.size() - 1).statusCode() != UNPROCESSABLE;
-        });
-        HttpResponse<String> last = answers.get(answers.size() - 1);
-        assertThat(last.statusCode()).as(last.body()).isEqualTo(202);
-        JsonObject order = (JsonObject) Client.read(last.body());
+        JsonObject order =
+                acceptedSoon(brand, "/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + codes + "}");
         assertThat(brand.job(order.getString("job")).getString("state")).isEqualTo("DONE");
         JsonObject batch = (JsonObject) brand.get("/api/v1/batches/" + order.getString("batch"));
         assertThat(brand.outcome(String.valueOf(batch.get("submission"))).getString("state"))
@@ -106,24 +122,36 @@ final class IssuedCodes {
         return order.getString("batch");
     }
 
-    private void move(String ref, int sold, int released) {
+    private void release(String ref, int items) {
+        ranges(ref, items).forEach(range -> brand.postFinal("/api/v1/releases", range + ",\"region\":\"FR-GES\"}"));
+    }
+
+    private void deliver(String ref, int items) {
         String partner =
                 brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
-        String here = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}";
-        for (int first = 0; first < released; first += ENTRY_ITEMS_MAX) {
-            String range = range(ref, first, Math.min(released, first + ENTRY_ITEMS_MAX));
-            brand.postFinal("/api/v1/releases", range + ",\"region\":\"FR-GES\"}");
-        }
-        for (int first = 0; first < sold; first += ENTRY_ITEMS_MAX) {
-            String range = range(ref, first, Math.min(sold, first + ENTRY_ITEMS_MAX));
+        for (String range : ranges(ref, items)) {
             brand.postFinal("/api/v1/shipments", range + ",\"to\":\"" + partner + "\"}");
-            distributor.postFinal("/api/v1/receipts", range + here);
-            distributor.postFinal("/api/v1/sales", range + here);
+            // the distributor's read model may follow a moment after the brand's
+            distributor.awaitFinal(acceptedSoon(distributor, "/api/v1/receipts", range + HERE));
         }
     }
 
-    private static String range(String ref, int first, int end) {
-        return "{\"batch\":\"" + ref + "\",\"first\":" + first + ",\"last\":" + (end - 1);
+    /** The beginnings of bodies that name the first items of a batch. */
+    private static List<String> ranges(String ref, int items) {
+        return IntStream.iterate(0, first -> first < items, first -> first + ENTRY_ITEMS_MAX)
+                .mapToObj(first -> "{\"batch\":\"" + ref + "\",\"first\":" + first + ",\"last\":"
+                        + (Math.min(items, first + ENTRY_ITEMS_MAX) - 1))
+                .toList();
+    }
+
+    private static JsonObject acceptedSoon(Client client, String path, String body) {
+        List<HttpResponse<String>> answers = new ArrayList<>();
+        Deadline.await(SHOWN_WITHIN, () -> {
+            answers.add(client.tell(path, body));
+            return answers.getLast().statusCode() != UNPROCESSABLE;
+        });
+        assertThat(answers.getLast().statusCode()).as(answers.getLast().body()).isEqualTo(202);
+        return (JsonObject) Client.read(answers.getLast().body());
     }
 
     private static List<Question> questions(String line, int item, int codes) {

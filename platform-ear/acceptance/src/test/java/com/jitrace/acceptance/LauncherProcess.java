@@ -3,6 +3,7 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.process.Deadline;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,14 +40,18 @@ final class LauncherProcess implements AutoCloseable {
         boolean fromTemplate = Running.copyDemo(home, settings);
         Path output = Files.createTempFile("launcher", ".out");
         ProcessBuilder builder =
-                new ProcessBuilder(command()).redirectErrorStream(true).redirectOutput(output.toFile());
+                new ProcessBuilder(command(settings)).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().putAll(environment(home, settings));
         ServerStarts.count();
         return new LauncherProcess(builder.start(), output, home, fromTemplate);
     }
 
-    private static List<String> command() {
-        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    private static List<String> command(Map<String, String> settings) {
+        String ours = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        // another checkout is started by its own launcher
+        String classPath = settings.containsKey("JITRACE_ROOT")
+                ? settings.get("JITRACE_ROOT") + "/platform-ear/launcher/target/classes" + File.pathSeparator + ours
+                : ours;
         // background jobs of a shell ignore Ctrl-C, and so do their children; a user's launcher does not
         List<String> command = new ArrayList<>(List.of(
                 "/usr/bin/env",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One running product for the test classes of a process, because a start takes longer than most of them. JUnit closes it after the last one. */
 final class SharedProduct implements AutoCloseable {
-    /** Each class leaves organisations behind, and each organisation costs a transaction for each block. */
+    /** Each class leaves organisations behind. */
     private static final int CLASSES_MAX = 20;
 
     private static final Duration SEEDED_WITHIN = Duration.ofSeconds(180);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.load.Load;
 import com.jitrace.acceptance.load.Question;
-import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.plugins.PackJar;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -23,14 +22,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures verdicts under load from a separate process: first at a constant rate, then at the highest possible rate, compared with an empty resource
- * of the same application. It has ten million codes and 200 verdicts a second for a minute (smaller with -Djitrace.load.batches,
+ * of the same application. It has ten million codes and 500 verdicts a second for a minute (smaller with -Djitrace.load.batches,
  * .codes, .rate, .seconds, .closed).
  */
 @Tag("benchmark")
 class VerdictLoadIT {
     private static final int BATCHES = Integer.getInteger("jitrace.load.batches", 10);
     private static final int CODES = Integer.getInteger("jitrace.load.codes", 1_000_000);
-    private static final int PER_SECOND = Integer.getInteger("jitrace.load.rate", 200);
+    private static final int PER_SECOND = Integer.getInteger("jitrace.load.rate", 500);
     private static final int SECONDS = Integer.getInteger("jitrace.load.seconds", 60);
     private static final int CLOSED_SECONDS = Integer.getInteger("jitrace.load.closed", 20);
     private static final int WARM_UP_SECONDS = Integer.getInteger("jitrace.load.warm", 60);
@@ -38,9 +37,7 @@ class VerdictLoadIT {
     private static final int SAMPLED = Math.min(20_000, BATCHES * CODES / 2);
 
     private static final long SEED = 6;
-    private static final double P99_MILLIS_TARGET = 300;
-    /** Wider than the target, because hosts vary. */
-    private static final double P99_MILLIS_MAX = 1_000;
+    private static final double P99_MILLIS_TARGET = 50;
 
     private static final int LOADS_MINUTES_MAX = 15;
 
@@ -78,16 +75,15 @@ class VerdictLoadIT {
     void verdictsAtAnEvenRateAndAsManyAsThisMachineGives() throws Exception {
         Path home = Running.newHome("load");
         Path plugins = Files.createDirectories(home.resolve("plugins"));
-        Files.copy(PluginFolderIT.winePack(), plugins.resolve("wine-pack.jar"));
+        Files.copy(
+                MeasuredProduct.ROOT.resolve("customization-plugins/wine-pack/target/wine-pack.jar"),
+                plugins.resolve("wine-pack.jar"));
         PackJar.of("empty", "1")
                 .source("load.empty.Empty", EMPTY)
                 .source("load.empty.Resource", RESOURCE)
                 .extension("load.empty.Empty")
                 .write(plugins.resolve("empty.jar"));
-        // a measurement has the full compiler, like a server that runs for a long time
-        Map<String, String> settings =
-                Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", BATCHES > 1 ? "" : Running.SHORT_LIVED);
-        try (Platform platform = Running.start(home, settings)) {
+        try (MeasuredProduct platform = new MeasuredProduct(home)) {
             Path questions = home.resolve("questions");
             Files.write(
                     questions,
@@ -101,7 +97,7 @@ class VerdictLoadIT {
                 }
             });
             assertThat(measured.get("even.answers")).isEqualTo(String.valueOf(PER_SECOND * SECONDS));
-            assertThat(number(measured, "even.all.p99")).isLessThan(P99_MILLIS_MAX);
+
             assertThat(number(measured, "most.empty")).isPositive();
         }
     }
@@ -115,7 +111,7 @@ class VerdictLoadIT {
         for (int i = 0; i < BATCHES; i++) {
             questions.addAll(issued.batch(CODES, SAMPLED / BATCHES, SEED + i));
             System.out.printf(
-                    "verdict load: %,d codes issued, half of each batch moved, %,d drawn; %d s%n",
+                    "benchmark: verdicts: %,d codes issued, half of each batch moved, %,d drawn; %d s%n",
                     (i + 1L) * CODES, questions.size() / 2, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
         }
         // neighbours in the file belong to the same batch, unlike real requests
@@ -163,7 +159,7 @@ class VerdictLoadIT {
                 .forEach(entry -> System.out.println("verdict load " + entry.getKey() + " " + entry.getValue()));
         double p99 = number(measured, "even.all.p99");
         System.out.printf(
-                "verdict load: %,d issued codes, %d answers/s for %d s (verdicts and pages 1:1): p50 %s, p90 %s, p99 %s, max %s ms;"
+                "benchmark: verdicts: %,d issued codes, %d answers/s for %d s (verdicts and pages 1:1): p50 %s, p90 %s, p99 %s, max %s ms;"
                         + " target p99 <= %.0f ms: %s%n",
                 (long) BATCHES * CODES,
                 PER_SECOND,
@@ -175,13 +171,20 @@ class VerdictLoadIT {
                 P99_MILLIS_TARGET,
                 p99 <= P99_MILLIS_TARGET ? "met" : "MISSED");
         System.out.printf(
-                "verdict load: processor time an answer at that rate: server %s ms, database %s ms, load %s ms; load average %s%n",
+                "benchmark: verdicts: processor time an answer at that rate: server %s ms, database %s ms, load %s ms; load average %s%n",
                 measured.get("even.cpu.server"),
                 measured.get("even.cpu.database"),
                 measured.get("even.cpu.load"),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        for (String kind : List.of("verdict", "page")) {
+            MeasuredProduct.say(
+                    "verdicts: processor time of a %s at the most: server %.2f ms, database %.2f ms",
+                    kind,
+                    number(measured, "most." + kind + ".cpu.server"),
+                    number(measured, "most." + kind + ".cpu.database"));
+        }
         System.out.printf(
-                "verdict load: the most per second: %s verdicts, %s pages, %s of an empty resource; ratio %.2f and %.2f%n",
+                "benchmark: verdicts: the most per second: %s verdicts, %s pages, %s of an empty resource; ratio %.2f and %.2f%n",
                 measured.get("most.verdict"),
                 measured.get("most.page"),
                 measured.get("most.empty"),

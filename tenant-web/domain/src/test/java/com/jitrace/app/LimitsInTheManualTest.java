@@ -22,6 +22,10 @@ class LimitsInTheManualTest {
             value = {
                 "README.md; Up to {goods.code.BatchCodes.COUNT_MAX} codes in a batch",
                 "README.md; {goods.code.OrderingCodes.CODES_MAX} in an order",
+                "docs/operating/run.md; `Idempotency-Key` | {organisation.idempotency.IdempotencyKeys.KEPT} |",
+                "docs/operating/run.md; never recorded | {goods.fileimport.ImportingMovements.DRY_RUN_KEPT} |",
+                "docs/operating/run.md; never recorded | {supply.registration.ImportingRecords.DRY_RUN_KEPT} |",
+                "docs/operating/run.md; | notifications | {organisation.notification.NotificationTerm.KEPT} |",
                 "docs/security.md; | password | {organisation.credential.Passwords.LENGTH_MIN} to {organisation.credential.Passwords.LENGTH_MAX} characters",
                 "docs/security.md; | wrong passwords for a name, from a net | {organisation.credential.FailedSignIns.FREE_TRIES} free",
                 "docs/security.md; | invitation | works once, {organisation.account.Invitations.VALID} days |",

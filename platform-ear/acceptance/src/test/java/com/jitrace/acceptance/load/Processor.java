@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Processor time of a process, from Linux's /proc. */
-final class Processor {
+public final class Processor {
     /** sysconf(_SC_CLK_TCK): 100 on every Linux that Java runs on. */
     private static final double TICKS_PER_SECOND = 100;
 
@@ -16,7 +16,7 @@ final class Processor {
     private Processor() {}
 
     /** Seconds of processor time that all threads of the process have used so far (proc(5), fields utime and stime of stat). */
-    static double seconds(String pid) {
+    public static double seconds(String pid) {
         try {
             String stat = Files.readString(Path.of("/proc", pid, "stat"));
             String[] afterName =

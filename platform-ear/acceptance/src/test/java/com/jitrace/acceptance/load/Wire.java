@@ -32,30 +32,47 @@ final class Wire implements AutoCloseable {
         this.port = port;
     }
 
+    /** @param status 0 when there was no answer; the body then says why */
+    record Answer(int status, String body) {}
+
     /** Asks and checks the answer; returns what is wrong with it, or "". */
     String ask(Question question) {
+        Answer answer = send("GET " + question.path(), question.kind().headers, "");
+        return answer.status() == 0
+                ? question.path() + " was not answered: " + answer.body()
+                : question.fault(answer.status(), answer.body());
+    }
+
+    /** @param json of ASCII characters */
+    Answer post(String path, String key, String json) {
+        return send(
+                "POST " + path,
+                "Authorization: Bearer " + key + "\r\nContent-Type: application/json\r\nContent-Length: "
+                        + json.length() + "\r\n",
+                json);
+    }
+
+    private Answer send(String methodAndPath, String headers, String body) {
+        String request = methodAndPath + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\n" + headers + "\r\n" + body;
         try {
             boolean kept = socket != null;
             try {
-                return exchange(question);
+                return exchange(request);
             } catch (EOFException closedMeanwhile) {
                 close();
                 if (!kept) {
                     throw closedMeanwhile;
                 }
-                return exchange(question); // the server may have closed an idle connection; browsers try again too
+                return exchange(request); // the server may have closed an idle connection; browsers try again too
             }
         } catch (IOException e) {
             close();
-            return question.path() + " was not answered: " + e;
+            return new Answer(0, e.toString());
         }
     }
 
-    private String exchange(Question question) throws IOException {
-        Socket open = open();
-        String request = "GET " + question.path() + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\n"
-                + question.kind().headers + "\r\n";
-        open.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    private Answer exchange(String request) throws IOException {
+        open().getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         InputStream from = in == null ? InputStream.nullInputStream() : in;
         String statusLine = line(from);
         int status = Integer.parseInt(statusLine.split(" ", 3)[1]);
@@ -75,7 +92,7 @@ final class Wire implements AutoCloseable {
         if (last) {
             close();
         }
-        return question.fault(status, text(body, packed));
+        return new Answer(status, text(body, packed));
     }
 
     private Socket open() throws IOException {

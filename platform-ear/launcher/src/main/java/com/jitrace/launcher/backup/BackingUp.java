@@ -93,6 +93,7 @@ final class BackingUp {
     /** Begins a transaction that sees all databases as they are at this moment. */
     private static Installed snapshot(Connection connection) throws SQLException {
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        connection.setAutoCommit(false);
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             Installed before = Installed.read(connection);
             try (var statement = connection.createStatement()) {

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class DatabaseDump {
     }
 
     void write(List<String> databases) throws IOException, SQLException {
+        Savepoint beforeTables = connection.setSavepoint();
         for (String database : databases) {
             begin();
             text.append("CREATE DATABASE `")
@@ -48,6 +50,9 @@ final class DatabaseDump {
                 write("`" + database + "`.`" + table + "`", "`" + database + "`");
             }
             end();
+            // the snapshot stays, but the locks on the tables go; the server searches all that it holds for each
+            // further table
+            connection.rollback(beforeTables);
         }
     }
 

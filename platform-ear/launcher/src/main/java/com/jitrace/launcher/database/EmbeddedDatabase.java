@@ -82,6 +82,9 @@ public final class EmbeddedDatabase implements Database {
                 "--lc-messages-dir=" + program.resolve("share"),
                 "--character-sets-dir=" + program.resolve("share/charsets"),
                 "--innodb-buffer-pool-size=" + BUFFER_POOL,
+                // a file for each of an organisation's hundred tables would treble its disk space and the time to
+                // create it
+                "--innodb-file-per-table=0",
                 "--skip-log-bin"));
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--user=root");

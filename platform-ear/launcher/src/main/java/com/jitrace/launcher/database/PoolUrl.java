@@ -15,14 +15,15 @@ final class PoolUrl {
     /**
      * Server-side prepared statements are off, because they would survive a change of the database role; {@code cachePrepStmts} then caches only
      * the positions of the parameters. Several statements in one call are forbidden, because an SQL injection could use them to add a statement;
-     * {@code rewriteBatchedStatements} sends many rows of one table at once, and allows several statements only within such a batch.
+     * {@code rewriteBatchedStatements} sends many rows of one table at once, and allows several statements only within such a batch. With
+     * {@code useLocalSessionState} the driver does not ask the server for what it has set itself.
      */
     static String of(String serverUrl, String options) {
         return serverUrl + Database.LOBBY
                 + "?allowMultiQueries=false&useServerPrepStmts=false&allowLoadLocalInfile=false"
                 + "&cachePrepStmts=true&prepStmtCacheSize=" + PARSED_MAX + "&prepStmtCacheSqlLimit="
                 + PARSED_CHARACTERS_MAX
-                + "&rewriteBatchedStatements=true&characterEncoding=UTF-8&connectionTimeZone=UTC&connectTimeout=5000"
+                + "&useLocalSessionState=true&rewriteBatchedStatements=true&characterEncoding=UTF-8&connectionTimeZone=UTC&connectTimeout=5000"
                 + "&socketTimeout=" + ANSWER_MILLIS_MAX + "&" + options;
     }
 }

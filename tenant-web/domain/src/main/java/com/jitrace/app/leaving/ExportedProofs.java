@@ -19,7 +19,8 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
     private static final int WAITS_MAX = 120;
     private static final long WAIT_MILLIS = 250;
 
-    private record Batch(long row, String id, int entries) {}
+    /** One decision; several may share a batch. */
+    private record Batch(long row, String id, int firstEntry, int entries) {}
 
     void write() throws IOException, InterruptedException {
         zip.file("proofs/signed.jsonl");
@@ -31,7 +32,9 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
                     throw new IllegalStateException("this node's chain lacks the final batch " + batch.id());
                 }
                 // the batch's own leaf has the signature
-                for (int i = 0; i <= batch.entries(); i++) {
+                for (int i = batch.firstEntry() == 0 ? 0 : batch.firstEntry() + 1;
+                        i <= batch.firstEntry() + batch.entries();
+                        i++) {
                     prove(place.firstIndex() + i);
                 }
             }
@@ -51,10 +54,12 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
         return databases.of(
                 organisation,
                 session -> Sql.of(
-                                "SELECT id, batch_id, JSON_LENGTH(statements, '$.s') FROM outbox WHERE state = 'FINAL' AND id > ? ORDER BY id LIMIT ?",
+                                "SELECT id, batch_id, first_entry, JSON_LENGTH(statements, '$.s') FROM outbox WHERE state = 'FINAL' AND id > ? ORDER BY id LIMIT ?",
                                 after,
                                 PAGE_ROWS_MAX)
-                        .list(session, row -> new Batch(row.getLong(1), row.getString(2), row.getInt(3))));
+                        .list(
+                                session,
+                                row -> new Batch(row.getLong(1), row.getString(2), row.getInt(3), row.getInt(4))));
     }
 
     private List<Long> told(long after) {

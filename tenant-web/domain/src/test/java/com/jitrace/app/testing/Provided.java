@@ -24,7 +24,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.security.enterprise.SecurityContext;
-import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.Principal;
@@ -84,12 +83,6 @@ class Provided {
     @Singleton
     static RandomGenerator chance() {
         return new SecureRandom();
-    }
-
-    @Produces
-    @Singleton
-    static UserTransaction transaction() {
-        return com.arjuna.ats.jta.UserTransaction.userTransaction();
     }
 
     @Produces

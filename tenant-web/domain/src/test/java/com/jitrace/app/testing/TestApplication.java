@@ -10,7 +10,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.sync.outbox.OutboxSender;
-import com.jitrace.app.sync.projection.PresentSlices;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
@@ -60,11 +59,12 @@ public final class TestApplication {
         database = new TestDatabase(new TestTransactions());
         beans = new Weld()
                 .skipShutdownHook()
-                .addBeanClasses(Provided.class, PresentSlices.class, TestRule.class)
+                .addBeanClasses(Provided.class, TestRule.class)
                 .addExtension(new Login(database.login()))
                 .addServices(Units.on(database))
                 .initialize();
         the(Provisioning.class).provisionControl();
+        the(Organisations.class).beginMigrations();
     }
 
     /** The only instance in this process. */
@@ -86,7 +86,7 @@ public final class TestApplication {
         shared.add(organisation);
     }
 
-    /** Otherwise each block would cost a transaction for each organisation of each earlier test. The operators stay. */
+    /** Otherwise {@link #settle()} would look into the outbox of each organisation of each earlier test. The operators stay. */
     void leaveOrganisations() {
         the(Organisations.class).all().stream()
                 .filter(one -> one.kind() != Organisation.Kind.OPERATOR && !shared.contains(one.id()))
@@ -94,7 +94,7 @@ public final class TestApplication {
     }
 
     /** Whether {@link #settle()} works for this organisation. */
-    public boolean isPresent(OrganisationId organisation) {
+    private boolean isPresent(OrganisationId organisation) {
         return !left.contains(organisation);
     }
 
@@ -164,10 +164,15 @@ public final class TestApplication {
     public void settleAndPublish() {
         settle();
         clock().move(Duration.ofSeconds(1));
+        certify();
+    }
+
+    /** Lets the chain make a block of what was submitted, and projects nothing. */
+    public void certify() {
         the(Provided.class).chain().advance();
     }
 
-    /** Works until nothing is left to do: runs jobs, signs and certifies decisions, and projects them for every present organisation. */
+    /** Works until nothing is left to do: runs jobs, signs and certifies decisions, and projects them. */
     public void settle() {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             boolean moving = work();
@@ -179,7 +184,7 @@ public final class TestApplication {
             if (!moving) {
                 return;
             }
-            the(Provided.class).chain().advance();
+            certify();
             the(Projector.class).round();
             if (!the(Projector.class).behind().isEmpty()) {
                 throw new IllegalStateException("a read model stays behind; the log has the reason");

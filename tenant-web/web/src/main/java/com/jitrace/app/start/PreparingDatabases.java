@@ -11,7 +11,7 @@ import jakarta.inject.Inject;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Makes the databases ready for work: migrates them, checks that they belong to this node's chain, and waits until the node has the blocks that they know. */
+/** Makes the databases ready for work: migrates the control database, checks that they belong to this node's chain, and waits until the node has the blocks that they know. */
 @ApplicationScoped
 class PreparingDatabases {
     private static final Logger LOG = Logger.getLogger(PreparingDatabases.class.getName());
@@ -42,7 +42,7 @@ class PreparingDatabases {
         // transaction
         LOG.log(Level.INFO, "the chain has rules {0}", rules.get().version());
         chainOfDatabases.check();
-        organisations.migrateAll();
+        organisations.beginMigrations();
         catchUp();
     }
 

@@ -77,7 +77,7 @@ public class Ready implements HealthCheck {
 
     private String database() {
         try {
-            organisations.all();
+            organisations.count();
             return "ok";
         } catch (RuntimeException e) {
             return "does not answer: " + e.getClass().getSimpleName();

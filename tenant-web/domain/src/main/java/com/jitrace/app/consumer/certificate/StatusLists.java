@@ -1,7 +1,10 @@
 package com.jitrace.app.consumer.certificate;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwners;
 import com.jitrace.app.sync.readmodel.Owner;
@@ -13,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +43,16 @@ public class StatusLists {
                     Sql.of("'stolen' = (SELECT n.act" + SAME_ITEM
                             + " AND n.act IN ('stolen', 'found') ORDER BY n.leaf_index DESC LIMIT 1)"));
 
+    private static final int LISTS_KEPT_MAX = 1_000;
+    private static final Duration LIST_KEPT = Duration.ofMinutes(1);
+
+    /** A list as of the last block that concerned its brand, so that a change shows at once. */
+    private record Edition(String address, long height) {}
+
+    private final Cache<Edition, byte[]> signed = Caffeine.newBuilder()
+            .maximumSize(LISTS_KEPT_MAX)
+            .expireAfterWrite(LIST_KEPT)
+            .build();
     private final Databases databases;
     private final BatchOwners batches;
     private final BrandSigners signers;
@@ -83,17 +97,23 @@ public class StatusLists {
                 first,
                 first + BITS - 1,
                 isSet);
+        String address = address(ref, purpose, number);
         return batches.owner(ref).map(brand -> {
-            CanonicalJson subject = CanonicalJson.EMPTY
-                    .with("type", "BitstringStatusList")
-                    .with("statusPurpose", purpose)
-                    .with(
-                            "encodedList",
-                            encoded(databases.of(brand, session -> set.list(session, row -> row.getInt(1)))));
-            CredentialIssuer issuer = signers.forCredentials(brand);
-            return issuer.withProof(issuer.credential("BitstringStatusListCredential", subject, clock.millis())
-                    .with("id", address(ref, purpose, number)));
+            Edition edition =
+                    new Edition(address, databases.read(brand, Sql.of("SELECT height FROM rm_cursor")::number));
+            return signed.get(edition, missing -> sign(brand, address, purpose, set))
+                    .clone();
         });
+    }
+
+    private byte[] sign(OrganisationId brand, String address, String purpose, Sql set) {
+        CanonicalJson subject = CanonicalJson.EMPTY
+                .with("type", "BitstringStatusList")
+                .with("statusPurpose", purpose)
+                .with("encodedList", encoded(databases.of(brand, session -> set.list(session, row -> row.getInt(1)))));
+        CredentialIssuer issuer = signers.forCredentials(brand);
+        return issuer.withProof(issuer.credential("BitstringStatusListCredential", subject, clock.millis())
+                .with("id", address));
     }
 
     private String address(String ref, String purpose, long number) {

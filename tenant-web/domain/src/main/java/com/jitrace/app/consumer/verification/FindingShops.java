@@ -47,7 +47,7 @@ public class FindingShops {
                 : verdict.place();
         return verdict.item()
                 .filter(item -> !region.isEmpty())
-                .map(item -> databases.of(
+                .map(item -> databases.read(
                         item.brand(),
                         session -> in(session, item, region, verdict.record().checkedAt())))
                 .orElse(Shops.NONE);

@@ -1,12 +1,15 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -20,17 +23,19 @@ class FreshnessReader {
 
     private final Outbox outbox;
     private final ChainAvailability chainAvailability;
+    private final ProjectionProgress progress;
 
     @Inject
-    FreshnessReader(Outbox outbox, ChainAvailability chainAvailability) {
+    FreshnessReader(Outbox outbox, ChainAvailability chainAvailability, ProjectionProgress progress) {
+        this.progress = progress;
         this.outbox = outbox;
         this.chainAvailability = chainAvailability;
     }
 
-    Verdict.Record of(Session session, IssuedItem item, ItemState state, Cursor cursor, long now) {
+    Verdict.Record of(Session session, IssuedItem item, ItemState state, ProjectionProgress.Block asOf, long now) {
         return new Verdict.Record(
-                cursor.height(),
-                cursor.blockTime(),
+                asOf.height(),
+                asOf.time(),
                 now,
                 waiting(session, item, state),
                 chainAvailability.standstill().isPresent());
@@ -44,9 +49,18 @@ class FreshnessReader {
                 state.lot(),
                 new Units(session)
                         .around(state.unit()).stream().map(PackedUnit::id).collect(Collectors.toSet()));
-        return outbox.onTheirWay(session, WAITING_ROWS_MAX).stream()
-                .flatMap(statements -> waiting.among(statements).stream())
+        return outbox
+                .onTheirWay(
+                        session,
+                        List.of(new BatchItems(item.ref(), Ranges.of(item.index(), item.index()))),
+                        WAITING_ROWS_MAX)
+                .stream()
+                .flatMap(decision -> waiting.among(decision.statements()).stream())
                 .distinct()
                 .toList();
+    }
+
+    ProjectionProgress.Progress progressOf(OrganisationId brand) {
+        return progress.of(brand);
     }
 }

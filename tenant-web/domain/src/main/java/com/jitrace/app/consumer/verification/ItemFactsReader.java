@@ -9,7 +9,9 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoods;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownParts;
+import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -44,19 +46,22 @@ public class ItemFactsReader {
         this.freshness = freshness;
     }
 
+    /** Call it before the transaction that gathers. */
+    ProjectionProgress.Progress progressOf(OrganisationId brand) {
+        return freshness.progressOf(brand);
+    }
+
     /** @param brandParty the brand's party on the chain */
-    ItemFacts gather(Session session, IssuedItem item, String brandParty, long now) {
+    ItemFacts gather(
+            Session session, IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
         Optional<Product> product = catalogue.find(session, item.productId());
         List<Verdict.Step> journey = history.journey(session, item, brandParty);
         ItemState state = model.state(session, item.ref(), item.index());
         Cursor cursor = model.cursor(session);
+        ProjectionProgress.Block asOf = progress.completeAt(cursor);
         KnownRights.Rights inForce = rights.at(session, item.brand(), cursor);
         Territories territories = new Territories(
-                brandParty,
-                item.productId(),
-                product.map(Product::sheet),
-                inForce.authorisations(),
-                cursor.blockTime());
+                brandParty, item.productId(), product.map(Product::sheet), inForce.authorisations(), asOf.time());
         return new ItemFacts(
                 state,
                 history.lot(session, state.lot()),
@@ -73,7 +78,7 @@ public class ItemFactsReader {
                 territories.markets(),
                 new Histories(session).of(item.ref(), item.index(), now),
                 label(session, product, state, journey, now),
-                freshness.of(session, item, state, cursor, now));
+                freshness.of(session, item, state, asOf, now));
     }
 
     private ItemLabel label(

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.projection.ProjectionProgress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -48,21 +49,23 @@ class VerdictReader {
         Optional<Organisation> brand = organisations.find(issuer);
         String brandParty =
                 organisations.findParty(issuer, issuer).map(Party::id).orElse("");
+        ProjectionProgress.Progress progress = factsReader.progressOf(issuer);
         Optional<Known> known = databases.of(
                 issuer,
                 session -> codeLookup
                         .locate(session, issuer, code)
                         .filter(item -> asked.gtin().isEmpty()
                                 || asked.gtin().get().equals(item.gtin().value()))
-                        .map(item -> known(session, item, brandParty, asked)));
+                        .map(item -> known(session, item, brandParty, progress, asked)));
         return known.map(found -> new ProvableVerdict(
                 verdict(found, brand, asked.region()),
                 found.ground(),
                 Optional.of(found.facts().checked(found.item()))));
     }
 
-    private Known known(Session session, IssuedItem item, String brandParty, Asked asked) {
-        ItemFacts facts = factsReader.gather(session, item, brandParty, asked.now());
+    private Known known(
+            Session session, IssuedItem item, String brandParty, ProjectionProgress.Progress progress, Asked asked) {
+        ItemFacts facts = factsReader.gather(session, item, brandParty, progress, asked.now());
         return new Known(
                 item,
                 facts,

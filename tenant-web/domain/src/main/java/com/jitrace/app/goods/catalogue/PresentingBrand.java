@@ -109,7 +109,7 @@ public class PresentingBrand {
     }
 
     private Map<String, BrandText> all(OrganisationId brand) {
-        return databases.of(brand, session -> {
+        return databases.read(brand, session -> {
             Map<String, BrandText> words = new TreeMap<>();
             session.createQuery("from BrandWords w", BrandWords.class)
                     .list()

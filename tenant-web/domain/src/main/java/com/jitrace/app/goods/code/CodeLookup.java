@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
 import com.jitrace.chain.merkle.Hash;
@@ -35,14 +34,14 @@ public class CodeLookup {
         }
     }
 
-    private final Databases databases;
+    private final KnownBatches batches;
     private final BatchOwners batchOwners;
     private final Keyring keyring;
     private final CommitmentTreeCache trees;
 
     @Inject
-    CodeLookup(Databases databases, BatchOwners batchOwners, Keyring keyring, CommitmentTreeCache trees) {
-        this.databases = databases;
+    CodeLookup(KnownBatches batches, BatchOwners batchOwners, Keyring keyring, CommitmentTreeCache trees) {
+        this.batches = batches;
         this.batchOwners = batchOwners;
         this.keyring = keyring;
         this.trees = trees;
@@ -60,34 +59,27 @@ public class CodeLookup {
 
     /** The item of a code, if this brand issued it; in a transaction on the brand's database. */
     public Optional<IssuedItem> locate(Session session, OrganisationId brand, Code code) {
-        return Optional.ofNullable(
-                locate(session, brand, code.ref(), List.of(code)).get(code));
+        return batches.of(session, brand, code.ref())
+                .map(batch -> locate(batch, List.of(code)).get(code));
     }
 
     /** The items of many codes; codes that were never issued are left out. */
     public Map<Code, IssuedItem> locate(Collection<Code> codes) {
         Map<String, List<Code>> byRef = codes.stream().distinct().collect(Collectors.groupingBy(Code::ref));
         Map<Code, IssuedItem> found = new LinkedHashMap<>();
-        byRef.forEach((ref, ofBatch) -> batchOwners
-                .owner(ref)
-                .ifPresent(
-                        brand -> found.putAll(databases.of(brand, session -> locate(session, brand, ref, ofBatch)))));
+        byRef.forEach((ref, ofBatch) -> batch(ref).ifPresent(batch -> found.putAll(locate(batch, ofBatch))));
         return found;
     }
 
-    private Map<Code, IssuedItem> locate(Session session, OrganisationId brand, String ref, List<Code> codes) {
+    private static Map<Code, IssuedItem> locate(KnownBatches.Batch batch, List<Code> codes) {
         Map<Code, IssuedItem> found = new LinkedHashMap<>();
-        CodeBatch batch = session.find(CodeBatch.class, ref);
-        if (batch != null) {
-            BatchCodes derived = derive(session, brand, batch);
-            for (Code code : codes) {
-                derived.index(code)
-                        .ifPresent(index -> found.put(
-                                code,
-                                new IssuedItem(code, brand, batch.productId(), batch.gtin(), index, batch.count())));
-            }
-        }
+        BatchCodes derived = batch.codes();
+        codes.forEach(code -> derived.index(code).ifPresent(index -> found.put(code, batch.item(code, index))));
         return found;
+    }
+
+    private Optional<KnownBatches.Batch> batch(String ref) {
+        return batchOwners.owner(ref).flatMap(brand -> batches.of(brand, ref));
     }
 
     /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */
@@ -104,25 +96,14 @@ public class CodeLookup {
 
     /** The first item of a batch, with its product and brand; empty when the chain has no such batch of a brand on this platform. */
     public Optional<IssuedItem> locateFirst(String ref) {
-        return locate(ref, 0);
+        return batch(ref).map(KnownBatches.Batch::first);
     }
 
     /** The same for any item of the batch, counted from 0. */
     public Optional<IssuedItem> locate(String ref, int index) {
-        return batchOwners
-                .owner(ref)
-                .flatMap(brand -> databases.of(brand, session -> {
-                    CodeBatch batch = session.find(CodeBatch.class, ref);
-                    return batch == null || index < 0 || index >= batch.count()
-                            ? Optional.<IssuedItem>empty()
-                            : Optional.of(new IssuedItem(
-                                    derive(session, brand, batch).code(index),
-                                    brand,
-                                    batch.productId(),
-                                    batch.gtin(),
-                                    index,
-                                    batch.count()));
-                }));
+        return batch(ref)
+                .filter(batch -> index >= 0 && index < batch.first().batchCount())
+                .map(batch -> batch.item(batch.codes().code(index), index));
     }
 
     /** The codes of items first…last of a batch that this brand ordered; in a transaction on the brand's database. */
@@ -159,11 +140,10 @@ public class CodeLookup {
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */
     public CodeOpening open(Session session, IssuedItem item) {
-        CodeBatch batch = session.find(CodeBatch.class, item.ref());
-        BatchCodes derived = derive(session, item.brand(), batch);
+        BatchCodes derived =
+                batches.of(session, item.brand(), item.ref()).orElseThrow().codes();
         return new CodeOpening(
-                derived.salt(item.index()),
-                trees.of(session, item.brand(), batch).path(item.index(), derived::commitment));
+                derived.salt(item.index()), trees.of(session, item).path(item.index(), derived::commitment));
     }
 
     BatchCodes derive(Session session, OrganisationId brand, CodeBatch batch) {

@@ -27,17 +27,17 @@ class CommitmentTreeCache {
     @Inject
     CommitmentTreeCache() {}
 
-    /** The tree of a batch; in a transaction on its brand's database. */
-    CommitmentTree of(Session session, OrganisationId brand, CodeBatch batch) {
-        return trees.get(new Whose(brand, batch.ref()), whose -> read(session, batch));
+    /** The tree of an item's batch; in a transaction on its brand's database. */
+    CommitmentTree of(Session session, IssuedItem item) {
+        return trees.get(new Whose(item.brand(), item.ref()), whose -> read(session, item));
     }
 
     /** Selects only the column: the session would keep a second copy of an entity, to find changes. */
-    private static CommitmentTree read(Session session, CodeBatch batch) {
+    private static CommitmentTree read(Session session, IssuedItem item) {
         return CommitmentTree.read(
-                batch.count(),
+                item.batchCount(),
                 session.createQuery("select t.upperNodes from CodeTree t where t.ref = :ref", byte[].class)
-                        .setParameter("ref", batch.ref())
+                        .setParameter("ref", item.ref())
                         .getSingleResult());
     }
 }

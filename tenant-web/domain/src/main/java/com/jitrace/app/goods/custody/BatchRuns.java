@@ -16,7 +16,12 @@ final class BatchRuns {
     private final TreeMap<Integer, Run> runs = new TreeMap<>();
 
     void know(List<Run> more) {
-        more.forEach(run -> runs.put(run.first(), run));
+        for (Run run : more) {
+            cutAt(run.first());
+            cutAt(run.last() + 1);
+            runs.subMap(run.first(), true, run.last(), true).clear();
+            runs.put(run.first(), run);
+        }
     }
 
     /** The runs cut to first…last; unknown items are {@link ItemState#UNTOLD}. */
@@ -31,9 +36,7 @@ final class BatchRuns {
         for (Run run : within(first, last)) {
             changed.add(new Run(run.first(), run.last(), change.apply(run.state())));
         }
-        cutAt(first);
-        cutAt(last + 1);
-        runs.subMap(first, true, last, true).clear();
+
         know(changed);
     }
 

@@ -110,7 +110,7 @@ public class RecalledGoods {
     }
 
     public boolean hasRecalls(OrganisationId brand) {
-        return unitOfWork.inDatabaseOf(
+        return unitOfWork.readDatabaseOf(
                 brand, session -> !model.recallsInForce(session).isEmpty());
     }
 
@@ -165,7 +165,7 @@ public class RecalledGoods {
     private List<Flagged> flagged(OrganisationId brand, List<Hull> hulls) {
         return hulls.isEmpty()
                 ? List.of()
-                : unitOfWork.inDatabaseOf(brand, session -> {
+                : unitOfWork.readDatabaseOf(brand, session -> {
                     List<Flagged> all = new ArrayList<>();
                     for (RecallFlag flag : model.recallsInForce(session)) {
                         Words words = words(session, flag);

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
@@ -41,7 +42,15 @@ record DeliveryReports(Session session) {
 
     /** The pieces that this organisation reported like this as their receiver, in reports that are still open. */
     Pieces reported(DeliveryReport.Kind kind, Pieces among) {
-        return among.refs().isEmpty()
+        // Hibernate translates a query with a list parameter again each time, and each sale asks this
+        Sql any = Sql.of(
+                "SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = ? AND ref IN (?))",
+                kind.name(),
+                among.refs());
+        if (session.isJoinedToTransaction()) {
+            session.flush();
+        }
+        return any.number(session) == 0
                 ? Pieces.NONE
                 : Pieces.of(session
                                 .createQuery(

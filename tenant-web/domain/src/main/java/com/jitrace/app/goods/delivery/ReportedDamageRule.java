@@ -27,6 +27,6 @@ class ReportedDamageRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(databases.of(self, session -> DamagedPieces.among(session, movement.shares())));
+        return BlockedGoods.refusals(databases.read(self, session -> DamagedPieces.among(session, movement.shares())));
     }
 }

@@ -9,12 +9,14 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -34,6 +36,8 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class ImportingMovements {
+    private static final Duration DRY_RUN_KEPT = Duration.ofDays(30);
+
     public static final List<String> ACTS = MovementList.ACTS;
 
     /** Result of every step. */
@@ -257,5 +261,11 @@ public class ImportingMovements {
 
     private static Optional<MovementImport> find(Session session, String id) {
         return Optional.ofNullable(session.find(MovementImport.class, id));
+    }
+
+    /** A file that was checked and never recorded is deleted. */
+    @Produces
+    static Term term() {
+        return new Term("movement_import", List.of("id"), "created_at", "commit_key IS NULL", DRY_RUN_KEPT);
     }
 }

@@ -14,7 +14,6 @@ import com.jitrace.app.sync.readmodel.Units;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
-import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Observe;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -55,7 +54,7 @@ class CertifiedRecords {
             for (int index = 0; index < certified.statements().size(); index++) {
                 if (certified.statements().get(index) instanceof com.jitrace.chain.entry.Movement step
                         && !(step instanceof Correct || step instanceof Observe || step instanceof AssignLot)) {
-                    all.add(Reversal.of(session, model, new EntryName(certified.batchId(), index), step.goods()));
+                    all.add(Reversal.of(session, model, certified.entry(index), step.goods()));
                 }
             }
             // a gate receives and sends back in one record, and half of that must not be taken back

@@ -23,7 +23,7 @@ public class FreshReads {
 
     /** After a hit the model is brought up to date and read again. */
     public <T> List<T> confirmed(OrganisationId self, Function<Session, List<T>> look) {
-        List<T> found = databases.of(self, look);
+        List<T> found = databases.read(self, look);
         if (found.isEmpty()) {
             return found;
         }

@@ -72,7 +72,7 @@ class LaterReturns {
                 "SELECT ref, first_index, last_index, captured_at FROM rm_event WHERE ref IN (?) AND act = 'return' AND captured_at > ?",
                 refs,
                 time);
-        return databases.of(
+        return databases.read(
                 self,
                 session -> query
                         .list(

@@ -88,7 +88,8 @@ public class Recording {
      * as a whole.
      */
     public Recorded write(Session session, SignedIn who, Event act, List<BrandShare> shares, StatementFactory factory) {
-        Entries entries = begin(session, shares);
+        // only acts that can move whole units need the state of the goods
+        Entries entries = act.name().equals("sell") ? new Entries(Optional.empty()) : begin(session, shares);
         Optional<String> refused = add(session, entries, act, shares, factory);
         return refused.isPresent()
                 ? new Recorded.NotRecorded(List.of(new Refusal("", refused.get())))

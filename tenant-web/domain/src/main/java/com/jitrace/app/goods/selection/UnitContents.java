@@ -12,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +46,7 @@ class UnitContents {
         return share.goods() instanceof Goods.OfUnit unit
                 ? databases.of(
                         self,
-                        session -> new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX))
+                        session -> new PackedGoods(session, outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX))
                                 .pieces(unit.unit()))
                 : Pieces.ofItems(share.items());
     }
@@ -54,7 +55,7 @@ class UnitContents {
     Optional<String> unit(OrganisationId self, String named) {
         Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
         return databases.of(self, session -> {
-            PackedGoods packed = new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX));
+            PackedGoods packed = new PackedGoods(session, outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX));
             return labels.unit(session, named).filter(unit -> packed.isKnownTo(unit, own));
         });
     }
@@ -74,7 +75,7 @@ class UnitContents {
         Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
         return databases.of(self, session -> {
             Map<String, Content> contents = new LinkedHashMap<>();
-            PackedGoods packed = new PackedGoods(session, outbox.decisionsOnTheirWay(session, ON_THE_WAY_MAX));
+            PackedGoods packed = new PackedGoods(session, outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX));
             for (String name : named) {
                 labels.unit(session, name)
                         .filter(unit -> packed.isKnownTo(unit, own))

@@ -5,16 +5,14 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Reads codes as one organisation may see them. Goods of brands for which it does not work give the same answer as codes that do not exist, so that
@@ -33,15 +31,15 @@ public class VisibleCodes {
 
     /** The items of these codes; codes that do not exist or that this organisation may not see are left out. */
     public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
-        Set<OrganisationId> brands = brands(self);
+        Map<OrganisationId, Boolean> brands = new HashMap<>();
         Map<Code, IssuedItem> visibleCodes = new LinkedHashMap<>(codeLookup.locate(codes));
-        visibleCodes.values().removeIf(item -> !brands.contains(item.brand()));
+        visibleCodes.values().removeIf(item -> !brands.computeIfAbsent(item.brand(), brand -> worksFor(self, brand)));
         return visibleCodes;
     }
 
     /** The first item of a batch, if this organisation works for its brand. */
     public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
-        return codeLookup.locateFirst(ref).filter(item -> brands(self).contains(item.brand()));
+        return codeLookup.locateFirst(ref).filter(item -> worksFor(self, item.brand()));
     }
 
     /** Visible codes that differ from a mistyped one by one typing error. */
@@ -49,7 +47,7 @@ public class VisibleCodes {
         return List.copyOf(locate(self, codeLookup.nearest(mistyped)).keySet());
     }
 
-    private Set<OrganisationId> brands(OrganisationId self) {
-        return organisations.parties(self).stream().map(Party::tenant).collect(Collectors.toSet());
+    private boolean worksFor(OrganisationId self, OrganisationId brand) {
+        return organisations.findParty(self, brand).isPresent();
     }
 }

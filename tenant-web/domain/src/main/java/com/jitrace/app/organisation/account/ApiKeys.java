@@ -51,24 +51,32 @@ public class ApiKeys {
 
     /** The account of an API key, if the key is neither expired nor revoked and the account is not disabled. */
     public Optional<KeyHolder> holder(String key) {
-        return databases.control(session -> Optional.ofNullable(session.find(ApiKey.class, Secrets.sha256(key)))
-                .filter(found -> found.validAt(clock.millis()))
-                .flatMap(found -> Optional.of(session.find(Account.class, found.accountId()))
-                        .filter(account -> !account.disabled())
-                        .map(account -> {
-                            noteUse(found);
-                            return new KeyHolder(Accounts.describe(session, account), found.scopes());
-                        })));
+        return databases
+                .readControl(session -> session.createQuery(
+                                "select k, a, o.name from ApiKey k join Account a on a.id = k.accountId join Organisation o on o.id = a.organisationId where k.hash = :hash",
+                                Found.class)
+                        .setParameter("hash", Secrets.sha256(key))
+                        .uniqueResultOptional())
+                .filter(found ->
+                        found.key().validAt(clock.millis()) && !found.account().disabled())
+                .map(found -> {
+                    noteUse(found.key());
+                    return new KeyHolder(
+                            found.account().signedIn(found.organisationName()),
+                            found.key().scopes());
+                });
     }
+
+    record Found(ApiKey key, Account account, String organisationName) {}
 
     private void noteUse(ApiKey key) {
         long now = clock.millis();
         if (now - key.usedAt() >= KEY_USE_NOTED_EACH.toMillis()) {
-            databases.afterCommit(() -> background.execute(() -> databases.control(
+            background.execute(() -> databases.control(
                     session -> session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
                             .setParameter("now", now)
                             .setParameter("hash", key.hash())
-                            .executeUpdate())));
+                            .executeUpdate()));
         }
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.background;
 
 /**
- * A bean that works on threads of its own. The application starts every such bean once its databases are migrated and its node has caught up.
+ * A bean that works on threads of its own. The application starts every such bean once its control database is migrated and its node has caught up.
  * Workers pass work to each other through queues and tables, so none may rely on another one having started.
  */
 public interface BackgroundWorker {

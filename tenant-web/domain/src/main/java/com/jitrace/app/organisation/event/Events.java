@@ -13,7 +13,6 @@ import org.hibernate.Session;
 /** Publishes events in the transaction of their fact: both are stored, or neither. */
 @ApplicationScoped
 public class Events {
-    private static final int ROWS_PER_INSERT_MAX = 100;
 
     private final Databases databases;
     private final Subscribers subscribers;
@@ -41,16 +40,13 @@ public class Events {
 
     private void insert(Session session, List<? extends DomainEvent> events) {
         long now = clock.millis();
-        for (int first = 0; first < events.size(); first += ROWS_PER_INSERT_MAX) {
-            Object[] rows = events.subList(first, Math.min(events.size(), first + ROWS_PER_INSERT_MAX)).stream()
-                    .map(event -> List.of(event.type(), event.key(), now, StoredEvent.dataOf(event)))
-                    .toArray();
-            Sql.of(
-                            "INSERT INTO domain_event (type, event_key, happened_at, data) VALUES (?)"
-                                    + ", (?)".repeat(rows.length - 1) + " ON DUPLICATE KEY UPDATE id = id",
-                            rows)
-                    .execute(session);
-        }
+        Sql.insert(
+                session,
+                "INSERT INTO domain_event (type, event_key, happened_at, data)",
+                events.stream()
+                        .map(event -> List.of(event.type(), event.key(), now, StoredEvent.dataOf(event)))
+                        .toList(),
+                " ON DUPLICATE KEY UPDATE id = id");
         if (subscribers.want(events.stream().map(DomainEvent::type).collect(Collectors.toSet()))) {
             OrganisationId organisation = databases.workingFor();
             databases.afterCommit(() -> subscribers.due().add(organisation));

@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.idempotency;
 
-import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /**
  * Looks up idempotency keys in the organisation's own database, where they are kept for seven days. A key is not reserved before its work, so a crash
@@ -23,28 +21,23 @@ public class IdempotencyKeys {
     /** A request of several transactions counts as running for this long after the first one. */
     static final Duration RUNNING_MAX = Duration.ofMinutes(3);
 
-    private static final Logger LOG = Logger.getLogger(IdempotencyKeys.class.getName());
     private static final Duration KEPT = Duration.ofDays(7);
-    private static final Duration CLEAN_UP_EACH = Duration.ofHours(1);
 
     private final Databases databases;
     private final Clock clock;
-    private final BackgroundExecutor background;
-    private final Map<OrganisationId, Long> cleanedUpAt = new ConcurrentHashMap<>();
 
     /** Request hashes by account and key. It only spares this node work: between nodes the table's primary key decides. */
     private final Map<List<String>, String> running = new ConcurrentHashMap<>();
 
     @Inject
-    IdempotencyKeys(Databases databases, Clock clock, BackgroundExecutor background) {
+    IdempotencyKeys(Databases databases, Clock clock) {
         this.databases = databases;
         this.clock = clock;
-        this.background = background;
     }
 
     /** The state of the key; for an unused one, an attempt begins on this thread. */
     public KeyState open(KeyedRequest request) {
-        cleanUpSometimes(request.organisation());
+
         List<String> id = List.of(request.accountId(), request.key());
         String runningHash = running.putIfAbsent(id, request.hash());
         if (runningHash != null) {
@@ -82,23 +75,8 @@ public class IdempotencyKeys {
                 : new KeyState.Interrupted();
     }
 
-    private void cleanUpSometimes(OrganisationId organisation) {
-        long now = clock.millis();
-        Long before = cleanedUpAt.get(organisation);
-        if (before == null || now - before >= CLEAN_UP_EACH.toMillis()) {
-            cleanedUpAt.put(organisation, now);
-            background.execute(() -> cleanUp(organisation));
-        }
-    }
-
-    private void cleanUp(OrganisationId organisation) {
-        try {
-            databases.of(organisation, session -> {
-                new KeyRows(session).deleteOlderThan(clock.millis() - KEPT.toMillis());
-                return true;
-            });
-        } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "old answers of " + organisation + " were not deleted; it is tried again", e);
-        }
+    @Produces
+    static Term term() {
+        return new Term("idempotency", List.of("account_id", "idem_key"), "created_at", "TRUE", KEPT);
     }
 }

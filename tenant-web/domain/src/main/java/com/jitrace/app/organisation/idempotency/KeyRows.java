@@ -9,7 +9,6 @@ import org.hibernate.Session;
 
 /** The table of idempotency keys, in the caller's transaction. A row without an answer has the status 0. */
 record KeyRows(Session session) {
-    private static final int DELETED_ROWS_MAX = 5_000;
 
     record Row(String hash, Optional<StoredAnswer> answer, long createdAt) {}
 
@@ -51,21 +50,6 @@ record KeyRows(Session session) {
 
     void deleteUnanswered(KeyedRequest request) {
         Sql.of("DELETE FROM idempotency WHERE ? AND status = 0", is(request)).execute(session);
-    }
-
-    /** Deletes by primary key: a deletion by age would lock the gap into which others insert. */
-    void deleteOlderThan(long millis) {
-        Sql.of(
-                        "SELECT account_id, idem_key FROM idempotency WHERE created_at < ? ORDER BY created_at LIMIT ?",
-                        millis,
-                        DELETED_ROWS_MAX)
-                .list(
-                        session,
-                        row -> Sql.of(
-                                "DELETE FROM idempotency WHERE account_id = ? AND idem_key = ?",
-                                row.getString(1),
-                                row.getString(2)))
-                .forEach(deletion -> deletion.execute(session));
     }
 
     private static Sql is(KeyedRequest request) {

@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 
-/** The organisations with waiting jobs. It is filled from their databases at the start, and by every new job. */
+/** The organisations with waiting jobs. It is filled by every new job, and with those that a restart or another node left. */
 @ApplicationScoped
 public class JobQueue {
     /** Most jobs of one organisation that run at the same time. */

@@ -2,7 +2,6 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.mail.SendingMail;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -14,22 +13,14 @@ import java.util.logging.Logger;
 public class MailLoop implements BackgroundWorker {
     private static final Logger LOG = Logger.getLogger(MailLoop.class.getName());
     private static final Duration ROUND_EACH = Duration.ofSeconds(3);
-    private static final int NOTIFICATIONS_EACH_ROUNDS = 10;
+
     private static final int FORGETTING_EACH_ROUNDS = 1_200;
 
-    private final Organisations organisations;
-    private final MailingNotifications notifications;
     private final SendingMail sending;
     private final AccountUpkeep upkeep;
 
     @Inject
-    MailLoop(
-            Organisations organisations,
-            MailingNotifications notifications,
-            SendingMail sending,
-            AccountUpkeep upkeep) {
-        this.organisations = organisations;
-        this.notifications = notifications;
+    MailLoop(SendingMail sending, AccountUpkeep upkeep) {
         this.sending = sending;
         this.upkeep = upkeep;
     }
@@ -45,9 +36,6 @@ public class MailLoop implements BackgroundWorker {
                 Thread.sleep(ROUND_EACH);
             } catch (InterruptedException e) {
                 return;
-            }
-            if (round % NOTIFICATIONS_EACH_ROUNDS == 0) {
-                attempt(() -> organisations.all().forEach(one -> attempt(() -> notifications.round(one.id()))));
             }
             if (round % FORGETTING_EACH_ROUNDS == 0) {
                 attempt(sending::forgetOld);

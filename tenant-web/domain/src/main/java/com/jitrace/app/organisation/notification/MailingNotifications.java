@@ -7,6 +7,8 @@ import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,7 +17,7 @@ import org.hibernate.Session;
 
 /** Turns notifications into letters as their readers chose. They lie in two databases, so a letter is named after its notification and added once. */
 @ApplicationScoped
-public class MailingNotifications {
+public class MailingNotifications implements Chore {
     private static final int ROUND_ROWS_MAX = 500;
 
     private final Databases databases;
@@ -29,7 +31,16 @@ public class MailingNotifications {
         this.mail = mail;
     }
 
-    public void round(OrganisationId organisation) {
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) ->
+                Sql.of("SELECT EXISTS (SELECT 1 FROM notice WHERE to_mail = 1)").number(session) == 1
+                        ? look.now()
+                        : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
         List<Notification> fresh = databases.of(
                 organisation,
                 session -> session.createQuery(

@@ -10,10 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The only access to the databases. Every call names its database and is one transaction. A second database in the same transaction is refused,
@@ -38,16 +42,76 @@ public class Databases {
     private EntityManagerFactory control;
 
     @Inject
-    private UserTransaction transaction;
-
-    @Inject
     private RandomGenerator random;
 
+    @Inject
+    private OpeningDatabases opening;
+
+    private volatile @Nullable UserTransaction found;
+    private final ThreadLocal<Boolean> countsAsUse = ThreadLocal.withInitial(() -> true);
     private final ThreadLocal<Transaction> working = new ThreadLocal<>();
     private final ThreadLocal<LateCommit> lateCommits = new ThreadLocal<>();
 
     /** Runs the work in the organisation's own database; commits when it returns and rolls back when it throws. */
     public <T> T of(OrganisationId organisation, Function<Session, T> work) {
+        opening.open(organisation, countsAsUse.get());
+        return unopened(organisation, work);
+    }
+
+    /**
+     * Runs queries in the organisation's database without a transaction, which saves three exchanges with the server. Each query sees what is committed
+     * at its own time. The work must change nothing.
+     */
+    public <T> T read(OrganisationId organisation, Function<Session, T> queries) {
+        opening.open(organisation, countsAsUse.get());
+        return read(organisations, organisation.databaseName(), queries);
+    }
+
+    /** The same in the control database. */
+    public <T> T readControl(Function<Session, T> queries) {
+        return read(control, Provisioning.CONTROL_DATABASE, queries);
+    }
+
+    private <T> T read(EntityManagerFactory unit, String database, Function<Session, T> queries) {
+        commitHeldChanges();
+        try (Session session = Transaction.sessionWithout(transaction(), unit, database)) {
+            return queries.apply(session);
+        }
+    }
+
+    private void commitHeldChanges() {
+        LateCommit late = lateCommits.get();
+        if (late != null) {
+            late.commitEarly();
+        }
+    }
+
+    /** Runs work whose transactions do not mark their organisation as in use, so that looking for work does not make more of it. */
+    public <T> T withoutCountingAsUse(Supplier<T> work) {
+        countsAsUse.set(false);
+        try {
+            return work.get();
+        } finally {
+            countsAsUse.remove();
+        }
+    }
+
+    /** Changes the control database in a way that is no part of the thread's request, and so needs no marker of a {@link LateCommit}. */
+    public <T> T bookkeeping(Function<Session, T> work) {
+        LateCommit late = lateCommits.get();
+        if (late == null) {
+            return control(work);
+        }
+        late.commitEarly();
+        lateCommits.remove();
+        try {
+            return control(work);
+        } finally {
+            lateCommits.set(late);
+        }
+    }
+
+    <T> T unopened(OrganisationId organisation, Function<Session, T> work) {
         return within(organisations, organisation.databaseName(), session -> {
             Objects.requireNonNull(working.get()).belongsTo(organisation);
             return work.apply(session);
@@ -92,16 +156,13 @@ public class Databases {
     }
 
     private <T> T within(EntityManagerFactory unit, String database, Function<Session, T> work) {
-        LateCommit late = lateCommits.get();
-        if (late != null) {
-            late.commitEarly();
-        }
+        commitHeldChanges();
         long started = System.nanoTime();
         int repetitions = 0;
         while (true) {
             Attempt<T> attempt;
             try {
-                attempt = attempt(Transaction.begin(transaction, unit, database), database, work);
+                attempt = attempt(Transaction.begin(transaction(), unit, database), database, work);
             } catch (RuntimeException e) {
                 boolean tooLate = System.nanoTime() - started > REPEATED_WITHIN.toNanos();
                 if (tooLate || repetitions == REPETITIONS_MAX || !LostRace.isIn(e)) {
@@ -123,6 +184,19 @@ public class Databases {
                 case NeedsMarker<T>(LateCommit unmarked) -> unmarked.mark();
             }
         }
+    }
+
+    /** From Hibernate, because the one that the server injects is looked up by its name at each call. */
+    private UserTransaction transaction() {
+        UserTransaction known = found;
+        if (known == null) {
+            known = control.unwrap(SessionFactoryImplementor.class)
+                    .getServiceRegistry()
+                    .requireService(JtaPlatform.class)
+                    .retrieveUserTransaction();
+            found = known;
+        }
+        return known;
     }
 
     /** Waits longer after each attempt; by chance, so that two losers do not meet again. */

@@ -7,8 +7,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The organisations of the platform and their parties on the chain. */
 @ApplicationScoped
 public class Organisations {
-    private static final Logger LOG = Logger.getLogger(Organisations.class.getName());
+
     private static final long KNOWN_MAX = 10_000;
 
     /** An organisation that acts for a brand. */
@@ -47,13 +45,11 @@ public class Organisations {
      * same name and kind, and throws for another kind.
      */
     public Organisation register(Organisation.Kind kind, String name, @Nullable String domain, String prefixes) {
-        Organisation organisation = named(name)
-                .orElseGet(() ->
-                        new Organisation(OrganisationId.random(random), kind, name, domain, prefixes, clock.millis()));
+        Organisation organisation =
+                named(name).orElseGet(() -> new Organisation(prepare(), kind, name, domain, prefixes, clock.millis()));
         if (organisation.kind() != kind) {
             throw new IllegalArgumentException("an organisation of another kind has the name " + name);
         }
-        provisioning.provision(organisation.id());
         return databases.control(session -> named(session, name).orElseGet(() -> {
             session.persist(organisation);
             return organisation;
@@ -78,8 +74,26 @@ public class Organisations {
     /** Creates an id and a database for an organisation that is to be admitted later. */
     public OrganisationId prepare() {
         OrganisationId id = OrganisationId.random(random);
-        provisioning.provision(id);
+        String script = databases
+                .control(
+                        Sql.of(
+                                "SELECT COALESCE(MAX(empty_database), '') FROM organisation_schema WHERE ?",
+                                isOfThisVersion())::texts)
+                .getFirst();
+        String next = provisioning.create(id, script);
+        if (script.isEmpty()) {
+            databases.bookkeeping(session -> {
+                Sql.of("UPDATE organisation_schema SET empty_database = ? WHERE ?", next, isOfThisVersion())
+                        .execute(session);
+                return true;
+            });
+        }
         return id;
+    }
+
+    private Sql isOfThisVersion() {
+        SchemaVersions newest = provisioning.newest();
+        return Sql.of("organisation_version = ? AND read_model_version = ?", newest.organisation(), newest.readModel());
     }
 
     /** Admits a brand for which {@link #prepare} was called, with its own party; repeatable. */
@@ -114,27 +128,29 @@ public class Organisations {
     }
 
     /**
-     * Migrates every organisation's database to the newest version. One that fails is logged and the others go on; when all fail, the cause lies
-     * elsewhere, and this throws.
+     * After an upgrade, has every organisation's database migrated in the background; one that is needed earlier is migrated then. Throws {@link
+     * StartRefused} if a newer program has done that already.
      */
-    public void migrateAll() {
-        List<Organisation> all = all();
-        int failed = 0;
-        for (Organisation organisation : all) {
-            try {
-                provisioning.provision(organisation.id());
-            } catch (RuntimeException e) {
-                failed++;
-                if (failed == all.size()) {
-                    throw e;
-                }
-                LOG.log(
-                        Level.SEVERE,
-                        "the database of organisation " + organisation.id().value()
-                                + " could not be brought up to date: it works only after a start without this fault",
-                        e);
+    public void beginMigrations() {
+        SchemaVersions newest = provisioning.newest();
+        databases.control(session -> {
+            SchemaVersions stored = Sql.of(
+                            "SELECT organisation_version, read_model_version FROM organisation_schema FOR UPDATE")
+                    .list(session, SchemaVersions::read)
+                    .getFirst();
+            if (stored.isNewerThan(newest)) {
+                throw new StartRefused(
+                        "The databases of the organisations were upgraded by a newer version of JiTrace: start that version again, or restore the backup from before the upgrade");
+            } else if (!stored.equals(newest)) {
+                Sql.of(
+                                "UPDATE organisation_schema SET organisation_version = ?, read_model_version = ?, empty_database = ''",
+                                newest.organisation(),
+                                newest.readModel())
+                        .execute(session);
+                OrganisationActivity.markAll(session);
             }
-        }
+            return true;
+        });
     }
 
     private static Optional<Organisation> named(Session session, String name) {
@@ -216,5 +232,9 @@ public class Organisations {
         return Sql.of("SELECT COUNT(*) FROM organisation WHERE id = ? AND ended = 1", id.value())
                         .number(session)
                 > 0;
+    }
+
+    public long count() {
+        return databases.control(Sql.of("SELECT COUNT(*) FROM organisation")::number);
     }
 }

@@ -16,6 +16,7 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.exception.FlywayValidateException;
+import org.jspecify.annotations.Nullable;
 
 /** Creates and migrates databases, each with the only role that can read it. It uses the administrator's own connection, outside the pool and JTA. */
 @ApplicationScoped
@@ -26,6 +27,7 @@ public class Provisioning {
     private static final int LOCK_WAIT_SECONDS_MAX = 60;
 
     private final AdministratorLogin login;
+    private volatile @Nullable SchemaVersions newest;
 
     @Inject
     Provisioning(AdministratorLogin login) {
@@ -45,7 +47,58 @@ public class Provisioning {
         migrate(organisation.databaseName(), "readmodel", "rm_schema_history");
     }
 
-    /** Drops the read model's tables and creates them again, empty; the projection then fills them from the first block. */
+    /** Migrates an organisation's database and gives it its role. A database that is missing is not replaced by an empty one. */
+    void upgrade(OrganisationId organisation) {
+        try (Connection connection = connect(organisation.databaseName())) {
+            provision(organisation);
+        } catch (SQLException e) {
+            throw new IllegalStateException(
+                    "the database " + organisation.databaseName() + " cannot be opened: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Creates the database of a new organisation.
+     *
+     * @param script what an earlier call returned for this version of the tables, or ""
+     * @return the script for the next call
+     */
+    String create(OrganisationId organisation, String script) {
+        if (script.isEmpty()) {
+            provision(organisation);
+        } else {
+            provision(organisation.databaseName());
+        }
+        try (Connection connection = connect(organisation.databaseName())) {
+            if (script.isEmpty()) {
+                return DatabaseScript.of(connection);
+            }
+            DatabaseScript.run(connection, script);
+            return script;
+        } catch (SQLException e) {
+            throw new IllegalStateException(
+                    "the tables of " + organisation.databaseName() + " could not be created: " + e.getMessage(), e);
+        }
+    }
+
+    /** The newest migrations of this program; call it once the control database exists. */
+    SchemaVersions newest() {
+        SchemaVersions known = newest;
+        if (known == null) {
+            known = new SchemaVersions(newest("organisation"), newest("readmodel"));
+            newest = known;
+        }
+        return known;
+    }
+
+    /** With a history table that does not exist, Flyway lists all migrations as pending. */
+    private int newest(String set) {
+        MigrationInfo[] pending =
+                flyway(CONTROL_DATABASE, set, "no_history").info().pending();
+        return pending[pending.length - 1].getVersion().getMajor().intValueExact();
+    }
+
+    /** Drops the read model's tables and creates them again, empty; the projection then fills them again. */
     public void emptyReadModel(OrganisationId organisation) {
         String database = organisation.databaseName();
         try (Connection connection = connect("");
@@ -104,8 +157,8 @@ public class Provisioning {
         return hosts;
     }
 
-    private void migrate(String database, String set, String historyTable) {
-        Flyway flyway = Flyway.configure(Provisioning.class.getClassLoader())
+    private Flyway flyway(String database, String set, String historyTable) {
+        return Flyway.configure(Provisioning.class.getClassLoader())
                 .dataSource(login.url(database), login.user(), login.password())
                 .locations("classpath:db/" + set)
                 .table(historyTable)
@@ -114,6 +167,10 @@ public class Provisioning {
                 // by default Flyway accepts migrations that it does not know if they are newer than its own
                 .ignoreMigrationPatterns(new String[0])
                 .load();
+    }
+
+    private void migrate(String database, String set, String historyTable) {
+        Flyway flyway = flyway(database, set, historyTable);
         try {
             flyway.migrate();
         } catch (FlywayValidateException e) {

@@ -22,6 +22,8 @@ public final class Sql {
         T read(ResultSet row) throws SQLException;
     }
 
+    private static final int ROWS_PER_INSERT_MAX = 200;
+
     private final String text;
     private final List<Object> values;
 
@@ -44,6 +46,30 @@ public final class Sql {
             bound.addAll(piece.values);
         }
         return new Sql(all.toString(), bound);
+    }
+
+    /** The pieces with this text between them. */
+    public static Sql joined(String separator, List<Sql> pieces) {
+        return new Sql(
+                pieces.stream().map(piece -> piece.text).collect(Collectors.joining(separator)),
+                pieces.stream().flatMap(piece -> piece.values.stream()).toList());
+    }
+
+    /**
+     * Inserts many rows with few statements.
+     *
+     * @param before the text before {@code VALUES}
+     * @param after the text after the rows, or ""
+     */
+    public static void insert(Session session, String before, List<? extends List<?>> rows, String after) {
+        for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT_MAX) {
+            Sql some = joined(
+                    "), (",
+                    rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX)).stream()
+                            .map(Sql::piece)
+                            .toList());
+            new Sql(before + " VALUES (" + some.text + ")" + after, some.values).execute(session);
+        }
     }
 
     private static Sql piece(Object value) {
@@ -127,7 +153,13 @@ public final class Sql {
 
     private PreparedStatement bind(PreparedStatement statement) throws SQLException {
         for (int i = 0; i < values.size(); i++) {
-            statement.setObject(i + 1, values.get(i));
+            // setObject looks up the type of each value, which takes longer than the rest of a large insert
+            switch (values.get(i)) {
+                case String string -> statement.setString(i + 1, string);
+                case Integer number -> statement.setInt(i + 1, number);
+                case Long number -> statement.setLong(i + 1, number);
+                case Object other -> statement.setObject(i + 1, other);
+            }
         }
         return statement;
     }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives out connections of the single JTA pool, each restricted to one database. The pool's user cannot read anything; the role of the database is
- * set before use and removed after completion. A connection whose role cannot be removed is closed. Hibernate creates this object itself
+ * set before each use, unless the connection has it from its last one.  Hibernate creates this object itself
  * (persistence.xml), so it looks up the pool by name.
  */
 public final class TenantConnectionProvider implements MultiTenantConnectionProvider<String> {
     private static final long serialVersionUID = 1L;
     static final String POOL = "jdbc/jitrace";
-    static final String LOBBY = "jitrace_lobby";
+
     private static final String NO_CONNECTION = "08001";
     private static final Pattern DATABASE = Pattern.compile("[a-z0-9]{3,32}");
 
@@ -59,13 +59,36 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
             throw new SQLException("not the name of a database: " + database);
         }
         Connection connection = borrow();
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET ROLE `" + database + "`");
-            connection.setCatalog(database);
+        try {
+            // the driver knows its catalogue without asking, and it is set only after the role
+            if (!database.equals(connection.getCatalog())) {
+                switchTo(connection, database);
+            }
             LENT.incrementAndGet();
             return connection;
         } catch (SQLException e) {
-            connection.close();
+            try (connection) {
+                forgetDatabase(connection);
+            } catch (SQLException further) {
+                e.addSuppressed(further);
+            }
+            throw e;
+        }
+    }
+
+    private static void switchTo(Connection connection, String database) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET ROLE `" + database + "`");
+        }
+        connection.setCatalog(database);
+    }
+
+    /** After half a switch the role may not fit the catalogue; with this one, which every user may name, the next use switches again. */
+    private static void forgetDatabase(Connection connection) throws SQLException {
+        try {
+            connection.setCatalog("information_schema");
+        } catch (SQLException e) {
+            connection.abort(Runnable::run);
             throw e;
         }
     }
@@ -73,16 +96,7 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     @Override
     public void releaseConnection(String database, Connection connection) throws SQLException {
         LENT.decrementAndGet();
-        try (connection) {
-            connection.setCatalog(LOBBY);
-            // a driver's statement remembers its database and would return to it, so this one must be new
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("SET ROLE NONE");
-            }
-        } catch (SQLException e) {
-            connection.abort(Runnable::run);
-            throw e;
-        }
+        connection.close();
     }
 
     /** The server's pool reports a database that is away, and its own exhaustion, without an SQL state. */

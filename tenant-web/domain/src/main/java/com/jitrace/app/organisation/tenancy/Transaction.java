@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.hibernate.ConnectionAcquisitionMode;
+import org.hibernate.ConnectionReleaseMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 
 /** One open transaction of this thread, with its session. Closing it rolls back what was not committed. */
 final class Transaction implements AutoCloseable {
-    private static final int SECONDS_MAX = 120;
+    static final int SECONDS_MAX = 120;
     private static final String CHANGED = "jitrace.changed";
     private static final Pattern QUERY = Pattern.compile("[\\s(]*(select|with)\\b", Pattern.CASE_INSENSITIVE);
 
@@ -36,10 +38,7 @@ final class Transaction implements AutoCloseable {
 
     static Transaction begin(UserTransaction jta, EntityManagerFactory unit, String database) {
         try {
-            if (jta.getStatus() != Status.STATUS_NO_TRANSACTION) {
-                throw new IllegalStateException("one database per transaction: another one is at work on this thread, "
-                        + database + " must wait");
-            }
+            refuseSecond(jta, database);
             jta.setTransactionTimeout(SECONDS_MAX);
             jta.begin();
         } catch (Exception e) {
@@ -50,6 +49,28 @@ final class Transaction implements AutoCloseable {
         } catch (RuntimeException e) {
             rollBack(jta);
             throw e;
+        }
+    }
+
+    /** A session for queries outside a transaction; it keeps its connection until it is closed. */
+    static Session sessionWithout(UserTransaction jta, EntityManagerFactory unit, String database) {
+        try {
+            refuseSecond(jta, database);
+        } catch (SystemException e) {
+            throw asUnchecked(e);
+        }
+        return unit.unwrap(SessionFactory.class)
+                .withOptions()
+                .tenantIdentifier((Object) database)
+                .connectionHandling(ConnectionAcquisitionMode.AS_NEEDED, ConnectionReleaseMode.ON_CLOSE)
+                .autoJoinTransactions(false)
+                .openSession();
+    }
+
+    private static void refuseSecond(UserTransaction jta, String database) throws SystemException {
+        if (jta.getStatus() != Status.STATUS_NO_TRANSACTION) {
+            throw new IllegalStateException(
+                    "one database per transaction: another one is at work on this thread, " + database + " must wait");
         }
     }
 

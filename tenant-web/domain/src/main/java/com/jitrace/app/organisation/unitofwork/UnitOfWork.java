@@ -56,6 +56,11 @@ public class UnitOfWork {
         return databases.of(organisation, work);
     }
 
+    /** The same for queries that need no transaction, like {@link Databases#read}. */
+    public <T> T readDatabaseOf(OrganisationId organisation, Function<Session, T> queries) {
+        return databases.read(organisation, queries);
+    }
+
     public <T> T inControlDatabase(Function<Session, T> work) {
         return databases.control(work);
     }

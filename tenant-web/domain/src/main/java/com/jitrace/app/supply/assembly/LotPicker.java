@@ -143,7 +143,8 @@ class LotPicker {
             }
         }
         // the pieces of the previous item may not be on the chain yet
-        outbox.onTheirWay(session, DECISIONS_MAX).stream()
+        outbox.onTheirWay(session, List.of(), DECISIONS_MAX).stream()
+                .map(Outbox.OnTheWay::statements)
                 .flatMap(List::stream)
                 .filter(Assemble.class::isInstance)
                 .flatMap(statement -> ((Assemble) statement).parts().items().stream())

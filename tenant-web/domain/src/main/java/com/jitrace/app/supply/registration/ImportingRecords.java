@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.registration.RecordFault.Kind;
 import com.jitrace.app.table.ColumnReading;
@@ -25,8 +26,10 @@ import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,8 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ImportingRecords {
+    private static final Duration DRY_RUN_KEPT = Duration.ofDays(30);
+
     /** Result of every step. */
     public sealed interface Outcome {}
 
@@ -322,5 +327,12 @@ public class ImportingRecords {
                 ? unitOfWork.inDatabaseOf(
                         who.organisation(), session -> Optional.ofNullable(session.find(PartImport.class, id)))
                 : Optional.empty();
+    }
+
+    /** A file that was checked and never registered is deleted. */
+    @Produces
+    static Term term() {
+        return new Term(
+                "part_import", List.of("id"), "created_at", "commit_key IS NULL AND job_id IS NULL", DRY_RUN_KEPT);
     }
 }

@@ -1,8 +1,12 @@
 package com.jitrace.app.sync.document;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Collection;
+import java.util.List;
+import org.hibernate.Session;
 
 /** Salt and content of a commitment on the chain. Once the row is deleted, the committed fact cannot be recovered. */
 @Entity
@@ -41,5 +45,29 @@ public class Opening {
     /** An equal row for another organisation's database. */
     public Opening copy() {
         return new Opening(commitment, salt, content, createdAt);
+    }
+
+    /** The openings of these commitments that the database has, without the cost of entities. */
+    public static List<Opening> read(Session session, Collection<String> commitments) {
+        return commitments.isEmpty()
+                ? List.of()
+                : Sql.of(
+                                "SELECT commitment, salt, content, created_at FROM opening WHERE commitment IN (?)",
+                                commitments)
+                        .list(
+                                session,
+                                row -> new Opening(
+                                        row.getString(1), row.getBytes(2), row.getString(3), row.getLong(4)));
+    }
+
+    /** Stores openings of another organisation's database, unless this one has them. */
+    public static void insertMissing(Session session, List<Opening> openings) {
+        Sql.insert(
+                session,
+                "INSERT INTO opening (commitment, salt, content, created_at)",
+                openings.stream()
+                        .map(one -> List.<Object>of(one.commitment, one.salt, one.content, one.createdAt))
+                        .toList(),
+                " ON DUPLICATE KEY UPDATE commitment = commitment");
     }
 }

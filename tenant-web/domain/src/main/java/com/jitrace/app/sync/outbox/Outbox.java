@@ -5,14 +5,19 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -59,26 +64,18 @@ public class Outbox {
         return store(
                 session,
                 organisation,
-                new OutboxRow(
-                        partyId,
-                        subject,
-                        StatementText.write(List.copyOf(statements)),
-                        by.accountId(),
-                        clock.millis()));
+                new OutboxRow(partyId, subject, List.copyOf(statements), by.accountId(), clock.millis()));
     }
 
     /** The same for statements of an item's owner, who has no account: the party only carries them. */
     public long addForOwner(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
         chainAvailability.mustBeOpen();
-        return store(
-                session,
-                organisation,
-                new OutboxRow(partyId, "ownership", StatementText.write(statements), "", clock.millis()));
+        return store(session, organisation, new OutboxRow(partyId, "ownership", statements, "", clock.millis()));
     }
 
     private long store(Session session, OrganisationId organisation, OutboxRow row) {
         session.persist(row);
-        databases.afterCommit(() -> changed.add(organisation));
+        databases.afterCommit(() -> wake(organisation));
         return row.id();
     }
 
@@ -87,7 +84,12 @@ public class Outbox {
     }
 
     /** A decision whose statements are certified, with what a correction must name. */
-    public record Certified(String batchId, String partyId, List<Statement> statements) {}
+    public record Certified(String batchId, int firstEntry, String partyId, List<Statement> statements) {
+        /** The name of one of its statements on the chain, where other decisions may share the batch. */
+        public EntryName entry(int statement) {
+            return new EntryName(batchId, firstEntry + statement);
+        }
+    }
 
     /** The decision, if its statements are certified. */
     public Optional<Certified> certified(Session session, long id) {
@@ -95,7 +97,8 @@ public class Outbox {
         String batchId = row == null ? null : row.batchId();
         return row == null || batchId == null || row.state() != OutboxRow.State.FINAL
                 ? Optional.empty()
-                : Optional.of(new Certified(batchId, row.partyId(), StatementText.read(row.statements())));
+                : Optional.of(
+                        new Certified(batchId, row.firstEntry(), row.partyId(), StatementText.read(row.statements())));
     }
 
     /**
@@ -131,39 +134,28 @@ public class Outbox {
     /** Statements that a party decided and that are not certified yet. */
     public record OnTheWay(String partyId, List<Statement> statements) {}
 
-    /** Statements that are not certified yet, oldest decision first; of at most {@code rowsMax} decisions. */
-    public List<List<Statement>> onTheirWay(Session session, int rowsMax) {
-        return decisionsOnTheirWay(session, rowsMax).stream()
-                .map(OnTheWay::statements)
-                .toList();
-    }
-
-    /** Like {@link #onTheirWay}, with the party that signs each decision. */
-    public List<OnTheWay> decisionsOnTheirWay(Session session, int rowsMax) {
-        return session
-                // the states are literals because Hibernate would translate a query with a list parameter again for
-                // every verdict
-                .createQuery("from OutboxRow r where r.state in (WAITING, SUBMITTED) order by r.id", OutboxRow.class)
-                .setMaxResults(Math.min(rowsMax, PAGE_ROWS_MAX))
-                .list()
-                .stream()
-                .map(row -> new OnTheWay(row.partyId(), StatementText.read(row.statements())))
-                .toList();
+    /**
+     * The decisions that are not certified yet, oldest first. Sales, which can be many, are left out unless they may concern one of these items.
+     */
+    public List<OnTheWay> onTheirWay(Session session, List<BatchItems> items, int rowsMax) {
+        return new OpenRows(session).decisions(items, Math.min(rowsMax, PAGE_ROWS_MAX));
     }
 
     /** Marks the decisions final whose batches are in a certified block. */
     public void markFinal(Session session, List<String> batchIds, long height) {
-        if (batchIds.isEmpty()) {
-            return;
-        }
-        session.createQuery("from OutboxRow r where r.batchId in (:ids)", OutboxRow.class)
-                .setParameterList("ids", batchIds)
-                .list()
-                .forEach(row -> row.madeFinal(height, clock.millis()));
+        new OpenRows(session).madeFinal(batchIds, height, clock.millis());
     }
 
-    /** Waits for an organisation that added statements; empty after the timeout. */
-    Optional<OrganisationId> awaitChange(long timeoutMillis) throws InterruptedException {
-        return Optional.ofNullable(changed.poll(timeoutMillis, TimeUnit.MILLISECONDS));
+    void wake(OrganisationId organisation) {
+        changed.add(organisation);
+    }
+
+    /** Waits for organisations that added statements; empty after the timeout. */
+    Set<OrganisationId> awaitChanges(Duration timeout) throws InterruptedException {
+        Set<OrganisationId> all = new LinkedHashSet<>();
+        Optional.ofNullable(changed.poll(timeout.toNanos(), TimeUnit.NANOSECONDS))
+                .ifPresent(all::add);
+        changed.drainTo(all);
+        return all;
     }
 }

@@ -1,7 +1,10 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.Statement;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -9,9 +12,10 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Statements of one decision with their state: waiting → submitted → final, or refused with a reason. */
+/** Statements of one decision with their state: waiting → submitted → final, or refused with a reason. {@link OpenRows} changes it. */
 @Entity
 @Table(name = "outbox")
 public class OutboxRow {
@@ -22,8 +26,6 @@ public class OutboxRow {
         FINAL,
         REFUSED
     }
-
-    private static final int DETAIL_CHARACTERS_MAX = 500;
 
     @Id
     @GeneratedValue(strategy = GenerationType.IDENTITY)
@@ -37,8 +39,10 @@ public class OutboxRow {
     private State state;
 
     private @Nullable String batchId;
-    private byte @Nullable [] signedBatch;
-    private long notAfter;
+    private int firstEntry;
+    private String soldRef = "";
+    private int soldFirst;
+    private int soldLast;
     private @Nullable String reason;
     private @Nullable String detail;
     private long height;
@@ -49,14 +53,32 @@ public class OutboxRow {
     @SuppressWarnings("NullAway.Init")
     protected OutboxRow() {}
 
-    OutboxRow(String partyId, String subject, String statements, String createdBy, long now) {
+    OutboxRow(String partyId, String subject, List<Statement> statements, String createdBy, long now) {
         this.partyId = partyId;
         this.subject = subject;
-        this.statements = statements;
+        this.statements = StatementText.write(statements);
         this.state = State.WAITING;
         this.createdBy = createdBy;
         this.createdAt = now;
         this.changedAt = now;
+        if (statements.stream()
+                .allMatch(statement -> statement instanceof Sell sale && sale.goods() instanceof Goods.Loose)) {
+            noteSale(statements.stream()
+                    .flatMap(sale -> ((Goods.Loose) ((Sell) sale).goods()).items().stream())
+                    .toList());
+        }
+    }
+
+    private void noteSale(List<BatchItems> items) {
+        if (items.stream().map(BatchItems::batch).distinct().count() == 1) {
+            soldRef = items.getFirst().batch();
+            soldFirst = items.stream()
+                    .mapToInt(some -> some.ranges().ranges().getFirst().first())
+                    .min()
+                    .orElseThrow();
+            soldLast =
+                    items.stream().mapToInt(some -> some.ranges().last()).max().orElseThrow();
+        }
     }
 
     public long id() {
@@ -104,11 +126,6 @@ public class OutboxRow {
         return createdAt;
     }
 
-    /** Account of the user or API client that took the decision; "" for an owner's statement. */
-    String createdBy() {
-        return createdBy;
-    }
-
     String statements() {
         return statements;
     }
@@ -118,46 +135,8 @@ public class OutboxRow {
         return batchId;
     }
 
-    byte @Nullable [] signedBatch() {
-        return signedBatch;
-    }
-
-    long notAfter() {
-        return notAfter;
-    }
-
-    void signed(String newBatchId, byte[] bytes, long newNotAfter, long now) {
-        batchId = newBatchId;
-        signedBatch = bytes;
-        notAfter = newNotAfter;
-        changedAt = now;
-    }
-
-    /** Removes the signature after the batch expired without being certified; the statements will be signed again. */
-    void unsign(long now) {
-        batchId = null;
-        signedBatch = null;
-        notAfter = 0;
-        state = State.WAITING;
-        changedAt = now;
-    }
-
-    void submitted(long now) {
-        state = State.SUBMITTED;
-        changedAt = now;
-    }
-
-    void refused(Refusal refusal, long now) {
-        state = State.REFUSED;
-        reason = refusal.reason().name();
-        String text = (refusal.entry() >= 0 ? "entry " + refusal.entry() + ": " : "") + refusal.detail();
-        detail = text.substring(0, Math.min(text.length(), DETAIL_CHARACTERS_MAX));
-        changedAt = now;
-    }
-
-    void madeFinal(long atHeight, long now) {
-        state = State.FINAL;
-        height = atHeight;
-        changedAt = now;
+    /** The place of its first statement in the signed batch. */
+    int firstEntry() {
+        return firstEntry;
     }
 }

@@ -2,75 +2,85 @@ package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.background.BackgroundWorker;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.LinkedHashSet;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/**
- * Sends outboxes until it is interrupted; a database that fails holds up only its own organisation. It looks into every organisation's outbox at the start and every 30 seconds, and into
- * changed ones at once.
- */
+/** Sends the outboxes that have open rows, until it is interrupted; a database that fails holds up only its own organisation. */
 @ApplicationScoped
-public class SendingLoop implements BackgroundWorker {
+public class SendingLoop implements BackgroundWorker, Chore {
     private static final Logger LOG = Logger.getLogger(SendingLoop.class.getName());
-    private static final long ASK_AGAIN_MILLIS = 100;
-    private static final long IDLE_MILLIS = 2_000;
+    private static final Duration ASK_AGAIN = Duration.ofMillis(100);
+    private static final Duration IDLE = Duration.ofMinutes(1);
 
-    /** How often it looks for statements that another web node left unsent. */
-    private static final long LOOK_MILLIS = 30_000;
+    /** A block costs as much as ten sales, so the decisions of a busy organisation wait this long for each other. */
+    private static final Duration GATHERING = Duration.ofMillis(50);
 
     private final Outbox outbox;
     private final SendingRounds rounds;
-    private final Organisations organisations;
-    private final Clock clock;
+
+    /** When the next round of each organisation with open rows is due, by {@link System#nanoTime}. */
+    private final Map<OrganisationId, Long> dueAt = new LinkedHashMap<>();
+
+    /** When the rounds began that new decisions have started lately. */
+    private final Map<OrganisationId, Long> gatheringSince = new HashMap<>();
 
     @Inject
-    SendingLoop(
-            Outbox outbox,
-            OutboxSender sending,
-            Organisations organisations,
-            Clock clock,
-            BackgroundExecutor background) {
+    SendingLoop(Outbox outbox, OutboxSender sending, Clock clock, BackgroundExecutor background) {
         this.outbox = outbox;
         this.rounds = new SendingRounds(sending::round, background, clock);
-        this.organisations = organisations;
-        this.clock = clock;
     }
 
     @Override
     public void start(Threads threads) {
-        threads.start("sending", this::run);
+        threads.start("sending", this::send);
     }
 
-    private void run() {
-        Set<OrganisationId> open = new LinkedHashSet<>();
-        long lookAt = 0;
-        while (!Thread.currentThread().isInterrupted()) {
-            try {
-                if (clock.millis() >= lookAt) {
-                    organisations.all().stream().map(Organisation::id).forEach(open::add);
-                    lookAt = clock.millis() + LOOK_MILLIS;
-                }
-                outbox.awaitChange(open.isEmpty() ? IDLE_MILLIS : ASK_AGAIN_MILLIS)
-                        .ifPresent(open::add);
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the outboxes could not be listed; trying again", e);
+    private void send() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                long now = System.nanoTime();
+                long wait = dueAt.values().stream()
+                        .mapToLong(due -> due - now)
+                        .min()
+                        .orElse(IDLE.toNanos());
+                outbox.awaitChanges(Duration.ofNanos(wait)).forEach(this::changed);
+                List.copyOf(dueAt.keySet()).forEach(this::sendIfDue);
             }
-            for (OrganisationId organisation : List.copyOf(open)) {
-                if (!mayWait(organisation)) {
-                    open.remove(organisation);
-                }
-            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void changed(OrganisationId organisation) {
+        long now = System.nanoTime();
+        Long since = gatheringSince.get(organisation);
+        if (since == null || since - now <= 0) {
+            long start = since == null ? now : now + Math.max(0, since + GATHERING.toNanos() - now);
+            gatheringSince.put(organisation, start);
+            dueAt.put(organisation, start);
+        }
+    }
+
+    private void sendIfDue(OrganisationId organisation) {
+        if (Objects.requireNonNull(dueAt.get(organisation)) - System.nanoTime() > 0) {
+            return;
+        }
+        if (mayWait(organisation)) {
+            dueAt.put(organisation, System.nanoTime() + ASK_AGAIN.toNanos());
+        } else {
+            dueAt.remove(organisation);
+            gatheringSince.remove(organisation);
         }
     }
 
@@ -81,5 +91,16 @@ public class SendingLoop implements BackgroundWorker {
             LOG.log(Level.WARNING, "no thread for sending for " + organisation + "; it is tried again", e);
             return true;
         }
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) -> new OpenRows(session).any() ? look.now() : NEVER;
+    }
+
+    /** Takes up the statements that a restart or another web node left unsent. */
+    @Override
+    public void run(OrganisationId organisation) {
+        outbox.wake(organisation);
     }
 }

@@ -5,13 +5,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.Issue;
-import com.jitrace.chain.entry.Statement;
-import com.jitrace.chain.gateway.CertifiedBlock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
-import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -45,29 +43,13 @@ public class BatchOwners {
                 session -> session.find(ControlCursor.class, ControlCursor.ONLY).height());
     }
 
-    void apply(List<CertifiedBlock> blocks) {
-        databases.control(session -> {
-            ControlCursor cursor =
-                    session.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
-            for (CertifiedBlock block : blocks) {
-                // another web node may have applied the block already
-                if (block.height() > cursor.height()) {
-                    apply(session, block);
-                    cursor.moveTo(block.height());
-                }
-            }
-            return true;
-        });
-    }
-
-    private static void apply(Session session, CertifiedBlock block) {
-        for (CertifiedBlock.Batch batch : block.batches()) {
-            for (Statement statement : batch.statements()) {
-                if (statement instanceof Issue issue) {
-                    Party brand = session.find(Party.class, issue.brand());
-                    if (brand != null) {
-                        session.persist(new BatchReference(issue.batch(), brand.organisation(), block.height()));
-                    }
+    /** Stores the owners of the batches that a block issues, in a transaction on the control database. */
+    static void apply(Session session, BlockPart block) {
+        for (EntryPosition line : block.entries()) {
+            if (line.statement() instanceof Issue issue) {
+                Party brand = session.find(Party.class, issue.brand());
+                if (brand != null) {
+                    session.persist(new BatchReference(issue.batch(), brand.organisation(), block.height()));
                 }
             }
         }

@@ -1,34 +1,48 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.chain.entry.Event;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Set;
 import org.hibernate.Session;
 
-/** Applies one certified block to an organisation's database: its read model, its outbox and its event log. */
+/** Applies certified blocks to an organisation's database: its read model, its outbox and its event log. */
 @ApplicationScoped
 class BlockProjection {
     private final ReadModel model;
     private final Outbox outbox;
     private final Events events;
+    private final Partners partners;
 
     @Inject
-    BlockProjection(ReadModel model, Outbox outbox, Events events) {
+    BlockProjection(ReadModel model, Outbox outbox, Events events, Partners partners) {
         this.model = model;
         this.outbox = outbox;
         this.events = events;
+        this.partners = partners;
     }
 
-    void apply(Session session, Visibility slice, CertifiedBlock block) {
-        events.publishBlock(session, block.height(), new BlockWriter(model, session, slice, block).write());
-        List<String> ours = block.batches().stream()
-                .filter(batch -> slice.own().contains(batch.author()))
-                .map(CertifiedBlock.Batch::batchId)
-                .toList();
-        outbox.markFinal(session, ours, block.height());
+    void apply(Session session, BlockAudience.Parties parties, List<BlockPart> blocks) {
+        // a brand may have thousands of partners, and events about goods do not ask for them
+        boolean onlyGoods = blocks.stream()
+                .flatMap(block -> block.entries().stream())
+                .allMatch(line -> line.statement() instanceof Event);
+        Visibility slice =
+                new Visibility(parties.own(), parties.brands(), onlyGoods ? Set.of() : partners.ids(session));
+        for (BlockPart block : blocks) {
+            events.publishBlock(session, block.height(), new BlockWriter(model, session, slice, block).write());
+            List<String> ours = block.entries().stream()
+                    .filter(line -> line.place() == 0 && slice.own().contains(line.author()))
+                    .map(line -> line.batch().batchId())
+                    .toList();
+            outbox.markFinal(session, ours, block.height());
+        }
     }
 }

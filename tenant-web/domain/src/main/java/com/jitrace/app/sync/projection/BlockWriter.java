@@ -6,16 +6,19 @@ import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
+import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.app.sync.routing.PackingList;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Declaration;
-import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Evidence;
 import com.jitrace.chain.entry.Governed;
 import com.jitrace.chain.entry.Issue;
@@ -35,11 +38,10 @@ import com.jitrace.chain.entry.Product;
 import com.jitrace.chain.entry.Recall;
 import com.jitrace.chain.entry.Recalling;
 import com.jitrace.chain.entry.Revoke;
-import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Ship;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.Stock;
 import com.jitrace.chain.entry.ValidatorChange;
-import com.jitrace.chain.gateway.CertifiedBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,40 +52,53 @@ final class BlockWriter {
     private final ReadModel model;
     private final Session session;
     private final Visibility slice;
-    private final CertifiedBlock block;
-    private final SumWriter sums = new SumWriter();
+    private final BlockPart block;
+    private final BlockRows rows;
 
-    BlockWriter(ReadModel model, Session session, Visibility slice, CertifiedBlock block) {
+    BlockWriter(ReadModel model, Session session, Visibility slice, BlockPart block) {
         this.model = model;
         this.session = session;
         this.slice = slice;
         this.block = block;
+        this.rows = new BlockRows(model, session);
     }
 
     /** Returns an event for each entry that concerns the organisation. */
     List<EntryCertified> write() {
         List<EntryCertified> events = new ArrayList<>();
-        for (CertifiedBlock.Batch batch : block.batches()) {
-            for (int place = 0; place < batch.statements().size(); place++) {
-                Statement statement = batch.statements().get(place);
-                Journal journal = new Journal(model, session, slice, new EntryPosition(block, batch, place), sums);
-                write(statement, journal);
-                journal.seen().event(statement, journal.line(), slice).ifPresent(events::add);
-                forget();
+        rows.runs()
+                .preload(block.entries().stream()
+                        .flatMap(line -> line.looseItems().stream())
+                        .toList());
+        for (EntryPosition line : block.entries()) {
+            boolean queries = line.looseItems().isEmpty() || line.statement() instanceof Correct;
+            if (queries) {
+                rows.flush();
+            }
+            write(line).ifPresent(events::add);
+            if (queries) {
+                rows.flush();
             }
         }
-        sums.write(session, block.time());
-        model.cursor(session).moveTo(block.height(), block.time());
+        rows.flush();
+        rows.sums().write(session, block.time());
+        Cursor cursor = model.cursor(session);
+        cursor.moveTo(block.height(), block.time());
+        if (block.entries().stream()
+                .anyMatch(line -> line.statement() instanceof Declaration || line.statement() instanceof Licence)) {
+            cursor.rightsChanged();
+        }
         return events;
     }
 
-    /**
-     * Empties the session after each statement: every query checks all entities of the session for changes, so the time for a block of thousands of
-     * statements would grow with the square of their number and could exceed the transaction timeout for ever.
-     */
-    private void forget() {
-        session.flush();
-        session.clear();
+    private Optional<EntryCertified> write(EntryPosition line) {
+        PackingList list = block.packingLists().get(line.leaf());
+        if (list != null && line.statement() instanceof Ship ship) {
+            new PackingListWriter(rows).write(list, ship.from().orElse(line.author()));
+        }
+        Journal journal = new Journal(rows, slice, line);
+        write(line.statement(), journal);
+        return journal.seen().event(line.statement(), line, slice);
     }
 
     private void write(Statement statement, Journal journal) {
@@ -188,10 +203,6 @@ final class BlockWriter {
                 case Recall recall -> recalls.write(recall);
                 case Lift lift -> recalls.write(lift);
             }
-        } else if (recalling.scope() instanceof Scope.OfUnit scope) {
-            journal.units()
-                    .find(scope.unit())
-                    .ifPresent(unit -> journal.unit(Journal.Step.of(recalling.type(), Details.none()), unit));
         }
     }
 
@@ -266,13 +277,17 @@ final class BlockWriter {
                     block.height(),
                     block.time(),
                     leaf));
-            new ReadModelWriter(session)
-                    .change(issue.batch(), 0, issue.count() - 1, state -> state.withStatus(ItemState.ISSUED));
-            sums.changed(
-                    issue.batch(),
-                    new Run(0, issue.count() - 1, ItemState.UNTOLD),
-                    ItemState.UNTOLD.withStatus(ItemState.ISSUED),
-                    block.time());
+            rows.runs()
+                    .change(
+                            issue.batch(),
+                            new Run.Span(0, issue.count() - 1),
+                            state -> state.withStatus(ItemState.ISSUED));
+            rows.sums()
+                    .changed(
+                            issue.batch(),
+                            new Run(0, issue.count() - 1, ItemState.UNTOLD),
+                            ItemState.UNTOLD.withStatus(ItemState.ISSUED),
+                            block.time());
         }
     }
 }

@@ -51,7 +51,7 @@ final class BuildingWriter {
         PartUse.Deed deed =
                 new PartUse.Deed(journal.line().leaf(), author, journal.line().time(), step.region());
         for (BatchItems items : building.parts().items()) {
-            List<Run.Span> spans = Journal.spans(items);
+            List<Run.Span> spans = Run.Span.of(items);
             for (Run.Span all : spans) {
                 for (Run.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
                     if (in) {

@@ -17,6 +17,9 @@ public class ControlCursor {
 
     private long height;
 
+    /** The last block whose audience is stored; lower than the height while the chain of an earlier release is routed. */
+    private long routedHeight;
+
     /** Null until the first start that stores it. */
     private @Nullable String chainId;
 
@@ -39,5 +42,13 @@ public class ControlCursor {
             throw new IllegalStateException("block " + newHeight + " cannot follow block " + height);
         }
         height = newHeight;
+    }
+
+    long routedHeight() {
+        return routedHeight;
+    }
+
+    void routed(long block) {
+        routedHeight = block;
     }
 }

@@ -51,7 +51,7 @@ final class CorrectionWriter {
         List<ItemEvent> steps = corrected.isEmpty()
                 ? List.of()
                 : model.stepsOf(session, correct.entry().toString());
-        journal.units().contents(unit.id()).forEach(row -> {
+        journal.contents(unit.id()).forEach(row -> {
             for (Run run :
                     Run.within(List.of(row.run()), row.run().first(), row.run().last())) {
                 restore(step, unit, row.ref(), run, steps);

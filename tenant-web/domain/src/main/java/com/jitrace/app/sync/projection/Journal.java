@@ -1,20 +1,19 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Place;
-import java.util.HashMap;
+import com.jitrace.chain.entry.Ranges;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.hibernate.Session;
@@ -43,24 +42,19 @@ final class Journal {
         }
     }
 
-    private final ReadModel model;
+    private final BlockRows rows;
     private final Session session;
     private final Visibility slice;
     private final EntryPosition line;
-    private final Units units;
-    private final SumWriter sums;
-    private final Map<String, Optional<RecallFlag>> warnings = new HashMap<>();
     private final SeenOfEntry seen = new SeenOfEntry();
     private int part;
     private int flags;
 
-    Journal(ReadModel model, Session session, Visibility slice, EntryPosition line, SumWriter sums) {
-        this.sums = sums;
-        this.model = model;
-        this.session = session;
+    Journal(BlockRows rows, Visibility slice, EntryPosition line) {
+        this.rows = rows;
+        this.session = rows.session();
         this.slice = slice;
         this.line = line;
-        this.units = new Units(session);
     }
 
     EntryPosition line() {
@@ -72,49 +66,52 @@ final class Journal {
     }
 
     Units units() {
-        return units;
+        return new Units(session);
     }
 
     /**
-     * Changes items of a batch and adds the step to their journeys. Of items that this organisation may not see, only the unit is updated: the
-     * organisation may receive that unit later, and must then know its contents.
+     * Changes items of a batch and adds the step to their journeys. Of items that this organisation may not see, only the unit is updated. Queries
+     * see the changes from the next entry on.
      *
      * @param via the moved unit that contains the items, or "" when the entry names the items
      * @param spans ascending and disjoint
      */
     void items(Step step, String via, String ref, List<Run.Span> spans, UnaryOperator<ItemState> after) {
-        boolean all = slice.own().contains(line.author())
-                || slice.own().contains(step.to())
-                || model.batch(session, ref).isPresent();
-        new ReadModelWriter(session).eachGroup(ref, spans, (touched, some) -> {
-            List<Run> runs = touched.runs();
-            for (Run.Span span : some) {
-                for (Run run : Run.within(runs, span.first(), span.last())) {
-                    if (!run.state().unit().isEmpty()
-                            && after.apply(run.state()).unit().isEmpty()) {
-                        copyRecallFromUnit(ref, run);
-                    }
-                    if (all || slice.holds(run.state())) {
-                        ItemEvent event = event(step, via, ref, run);
-                        session.persist(event);
-                        seen.items(ref, run);
-                        sums.changed(ref, run, after.apply(run.state()), event.happenedAt());
-                    }
+        boolean all = slice.own().contains(line.author()) || slice.own().contains(step.to()) || rows.isOwn(ref);
+        rows.runs().preload(ref, spans);
+        for (Run.Span span : spans) {
+            for (Run run : rows.runs().within(ref, span)) {
+                ItemState next = after.apply(run.state());
+                if (!run.state().unit().isEmpty() && next.unit().isEmpty()) {
+                    copyRecallFromUnit(ref, run);
+                }
+                if (all || slice.holds(run.state())) {
+                    ItemEvent event = event(step, via, ref, run);
+                    rows.add(event);
+                    seen.items(ref, run);
+                    rows.sums().changed(ref, run, next, event.happenedAt());
                 }
             }
-            touched.change(
-                    some,
-                    state -> all || slice.holds(state)
-                            ? after.apply(state)
-                            : state.withUnit(after.apply(state).unit()));
-        });
+            rows.runs()
+                    .change(
+                            ref,
+                            span,
+                            state -> all || slice.holds(state)
+                                    ? after.apply(state)
+                                    : state.withUnit(after.apply(state).unit()));
+        }
     }
 
-    /** The ranges that an entry names, ascending and disjoint as the chain demands. */
-    static List<Run.Span> spans(BatchItems items) {
-        return items.ranges().ranges().stream()
-                .map(range -> new Run.Span(range.first(), range.last()))
-                .toList();
+    /** The runs of items in a unit, at any depth, read so that {@link #items} needs no further query. */
+    List<ItemRun> contents(String unit) {
+        List<ItemRun> contents = units().contents(unit);
+        rows.runs()
+                .preload(contents.stream()
+                        .map(row -> new BatchItems(
+                                row.ref(),
+                                Ranges.of(row.run().first(), row.run().last())))
+                        .toList());
+        return contents;
     }
 
     private ItemEvent event(Step step, String via, String ref, Run run) {
@@ -135,12 +132,10 @@ final class Journal {
 
     /** Items taken out of a recalled unit stay recalled. */
     private void copyRecallFromUnit(String ref, Run run) {
-        warnings.computeIfAbsent(
-                        run.state().unit(), unit -> units.recalls(unit).stream().findFirst())
-                .ifPresent(flag -> {
-                    RecallFlag.Target items = new RecallFlag.Target("items", ref, run.first(), run.last());
-                    session.persist(flag.about(nextFlag(), items));
-                });
+        rows.recallOf(run.state().unit()).ifPresent(flag -> {
+            RecallFlag.Target items = new RecallFlag.Target("items", ref, run.first(), run.last());
+            session.persist(flag.about(nextFlag(), items));
+        });
     }
 
     RecallFlag.Id nextFlag() {

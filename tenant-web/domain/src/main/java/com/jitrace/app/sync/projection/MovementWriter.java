@@ -36,16 +36,18 @@ final class MovementWriter {
         String from = movement instanceof Ship ship ? ship.from().orElse("") : "";
         Journal.Step step = new Journal.Step(movement.type(), from, to, "", "", movement.details());
         if (movement.goods() instanceof Goods.OfUnit goods) {
-            PackedUnit unit = journal.units().find(goods.unit()).orElseThrow();
-            if (movement instanceof Correct correct) {
-                corrections.unit(correct, step, unit);
-            } else {
-                move(movement, step, unit);
-            }
+            // a party that had the items before they were packed may hear of the entry without knowing the unit
+            journal.units().find(goods.unit()).ifPresent(unit -> {
+                if (movement instanceof Correct correct) {
+                    corrections.unit(correct, step, unit);
+                } else {
+                    move(movement, step, unit);
+                }
+            });
             return;
         }
         for (BatchItems items : ((Goods.Loose) movement.goods()).items()) {
-            List<Run.Span> spans = Journal.spans(items);
+            List<Run.Span> spans = Run.Span.of(items);
             if (movement instanceof Correct correct) {
                 spans.forEach(span -> corrections.items(correct, step, items.batch(), span));
             } else {
@@ -63,7 +65,7 @@ final class MovementWriter {
         } else if (movement instanceof Receive) {
             unit.heldAs(new ItemState.Custody(author, "", step.region()));
         }
-        for (ItemRun row : journal.units().contents(unit.id())) {
+        for (ItemRun row : journal.contents(unit.id())) {
             journal.items(
                     step,
                     unit.id(),

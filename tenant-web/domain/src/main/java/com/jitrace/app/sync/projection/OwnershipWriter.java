@@ -2,6 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.ItemName;

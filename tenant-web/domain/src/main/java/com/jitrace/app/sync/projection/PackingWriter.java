@@ -2,6 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
@@ -30,12 +31,11 @@ final class PackingWriter {
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
                 .withUnit(in ? unit.id() : "");
         for (BatchItems items : packing.contents().items()) {
-            journal.items(step, "", items.batch(), Journal.spans(items), after);
+            journal.items(step, "", items.batch(), Run.Span.of(items), after);
         }
         for (String id : packing.contents().units()) {
             PackedUnit inner = journal.units().find(id).orElseThrow();
-            journal.units()
-                    .contents(id)
+            journal.contents(id)
                     .forEach(row ->
                             journal.items(step, id, row.ref(), List.of(row.run().span()), state -> state));
             journal.unit(step, inner);

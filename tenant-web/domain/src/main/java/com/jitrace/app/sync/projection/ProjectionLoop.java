@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Runs the projection until it is interrupted: one thread looks for new blocks, others bring the read models up to them. */
+/** Runs the projection until it is interrupted: one thread looks for new blocks, others bring the read models that they concern up to them. */
 @ApplicationScoped
 public class ProjectionLoop implements BackgroundWorker {
     /** Number of read models that follow at a time. */
@@ -33,7 +33,7 @@ public class ProjectionLoop implements BackgroundWorker {
 
     /** Runs until the thread is interrupted. */
     private void watch() {
-        long reached = 0;
+        long reached = -1;
         while (!Thread.currentThread().isInterrupted()) {
             long head = chain.head().height();
             try {

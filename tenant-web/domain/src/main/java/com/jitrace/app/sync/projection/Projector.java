@@ -3,7 +3,6 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationQueue;
-import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -14,14 +13,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Projects certified blocks into every organisation's read model, each in its own transactions with its own cursor. */
+/** Projects certified blocks into the read models of the organisations that they concern, each in its own transactions with its own cursor. */
 @ApplicationScoped
 public class Projector {
     private static final Logger LOG = Logger.getLogger(Projector.class.getName());
 
-    private final ChainGateway chain;
-    private final BatchOwners batchOwners;
-    private final Slices slices;
+    private final RoutingBlocks routing;
     private final BackgroundExecutor background;
     private final ReadModelFollower follower;
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
@@ -29,28 +26,19 @@ public class Projector {
     private final ReentrantLock catchingUp = new ReentrantLock();
 
     @Inject
-    Projector(
-            ChainGateway chain,
-            BatchOwners batchOwners,
-            Slices slices,
-            BackgroundExecutor background,
-            ReadModelFollower follower) {
-        this.chain = chain;
-        this.batchOwners = batchOwners;
-        this.slices = slices;
+    Projector(RoutingBlocks routing, BackgroundExecutor background, ReadModelFollower follower) {
+        this.routing = routing;
         this.background = background;
         this.follower = follower;
     }
 
-    /**
-     * Brings the batch owners up to the newest certified block. The read models have to {@link #followNext} then, except those that stay {@link
-     * #behind}.
-     */
+    /** Routes the new blocks. The read models that they concern have to {@link #followNext} then, except those that stay {@link #behind}. */
     void announce() {
-        for (long height = batchOwners.height(); height < chain.head().height(); height = batchOwners.height()) {
-            batchOwners.apply(chain.blocks(height + 1, ReadModelFollower.BLOCKS_PER_TRANSACTION));
-        }
-        slices.organisations().stream().filter(one -> !behind.contains(one)).forEach(due::add);
+        routing.route(organisation -> {
+            if (!behind.contains(organisation)) {
+                due.add(organisation);
+            }
+        });
     }
 
     /**
@@ -61,7 +49,7 @@ public class Projector {
         Optional<OrganisationId> next = due.take(waitMillis);
         next.ifPresent(organisation -> {
             try {
-                tryToFollow(organisation);
+                tryToFollow(organisation, false);
             } finally {
                 due.over(organisation);
             }
@@ -88,7 +76,7 @@ public class Projector {
             background.execute(() -> {
                 if (catchingUp.tryLock()) {
                     try {
-                        List.copyOf(behind).forEach(this::tryToFollow);
+                        List.copyOf(behind).forEach(organisation -> tryToFollow(organisation, true));
                     } finally {
                         catchingUp.unlock();
                     }
@@ -108,9 +96,9 @@ public class Projector {
     }
 
     /** An organisation whose database fails is left {@link #behind}, and the others go on. */
-    private void tryToFollow(OrganisationId organisation) {
+    void tryToFollow(OrganisationId organisation, boolean recheck) {
         try {
-            follow(organisation);
+            follower.follow(organisation, recheck);
             if (behind.remove(organisation)) {
                 LOG.log(Level.INFO, "the read model of organisation {0} is up to date again", organisation.value());
             }
@@ -125,13 +113,15 @@ public class Projector {
         }
     }
 
-    /** Deletes the organisation's read model and projects it again from the first block; returns the digest of its rows. */
+    /** Deletes the organisation's read model and projects it again from the blocks that concern it; returns the digest of its rows. */
     public String rebuild(OrganisationId organisation) {
+        announce();
         return follower.rebuild(organisation);
     }
 
     /** Brings one organisation's read model up to the newest certified block; call it outside any transaction. */
     public void follow(OrganisationId organisation) {
-        follower.follow(organisation);
+        announce();
+        follower.follow(organisation, false);
     }
 }

@@ -3,72 +3,131 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.ReadModelDigest;
-import com.jitrace.app.sync.readmodel.ReadModelWriter;
-import com.jitrace.chain.gateway.CertifiedBlock;
-import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.ParsedBlocks;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.hibernate.Session;
 
-/** Applies the certified blocks that one organisation's read model lacks; one thread at a time for each organisation. */
+/** Applies the routed blocks that one organisation's read model lacks; one thread at a time for each organisation. */
 @ApplicationScoped
 class ReadModelFollower {
-    static final int BLOCKS_PER_TRANSACTION = 50;
+    /** What this node knows of one read model; guarded by its lock. */
+    private static final class Position {
+        private final ReentrantLock lock = new ReentrantLock();
 
-    private final ChainGateway chain;
+        /** The cursor as last seen. Another node may have moved it on, or begun again. */
+        private OptionalLong height = OptionalLong.empty();
+    }
+
+    /** @param more whether further blocks may wait */
+    private record Due(BlockAudience.Parties parties, List<BlockPart> blocks, boolean more) {}
+
+    private final ParsedBlocks blocks;
     private final Databases databases;
-    private final Slices slices;
+    private final ReadModel model;
     private final BlockProjection projection;
     private final Provisioning provisioning;
-    private final Map<OrganisationId, ReentrantLock> busy = new ConcurrentHashMap<>();
+    private final Map<OrganisationId, Position> positions = new ConcurrentHashMap<>();
 
     @Inject
     ReadModelFollower(
-            ChainGateway chain,
+            ParsedBlocks blocks,
             Databases databases,
-            Slices slices,
+            ReadModel model,
             BlockProjection projection,
             Provisioning provisioning) {
-        this.chain = chain;
+        this.blocks = blocks;
         this.databases = databases;
-        this.slices = slices;
+        this.model = model;
         this.projection = projection;
         this.provisioning = provisioning;
     }
 
     String rebuild(OrganisationId organisation) {
-        ReentrantLock lock = busy.computeIfAbsent(organisation, id -> new ReentrantLock());
-        lock.lock();
+        Position position = position(organisation);
+        position.lock.lock();
         try {
             provisioning.emptyReadModel(organisation);
-            follow(organisation);
+            follow(organisation, true);
             return databases.of(organisation, ReadModelDigest::of);
         } finally {
-            lock.unlock();
+            position.lock.unlock();
         }
     }
 
-    void follow(OrganisationId organisation) {
-        ReentrantLock lock = busy.computeIfAbsent(organisation, id -> new ReentrantLock());
-        lock.lock();
+    /** @param recheck whether to read the cursor even if no block seems to be due */
+    void follow(OrganisationId organisation, boolean recheck) {
+        Position position = position(organisation);
+        position.lock.lock();
         try {
-            Slices.Parties parties = slices.parties(organisation);
-            boolean more = true;
-            while (more) {
-                more = databases.of(organisation, session -> {
-                    List<CertifiedBlock> blocks = chain.blocks(
-                            new ReadModelWriter(session).cursorToMove().height() + 1, BLOCKS_PER_TRANSACTION);
-                    Visibility slice = slices.slice(session, parties);
-                    blocks.forEach(block -> projection.apply(session, slice, block));
-                    return blocks.size() == BLOCKS_PER_TRANSACTION;
-                });
-            }
+            long height = recheck || position.height.isEmpty()
+                    ? databases.of(
+                            organisation, session -> model.cursor(session).height())
+                    : position.height.getAsLong();
+            position.height = OptionalLong.of(followFrom(organisation, height));
         } finally {
-            lock.unlock();
+            position.lock.unlock();
         }
+    }
+
+    private long followFrom(OrganisationId organisation, long expected) {
+        long height = expected;
+        while (true) {
+            long from = height;
+            Due due = databases.readControl(session -> due(session, organisation, from));
+            if (due.blocks().isEmpty()) {
+                return height;
+            }
+            height = databases.of(organisation, session -> apply(session, due, from));
+            if (!due.more() && height > from) {
+                return height;
+            }
+        }
+    }
+
+    private Due due(Session control, OrganisationId organisation, long after) {
+        BlockAudience audience = new BlockAudience(control);
+        BlockAudience.Parties parties = audience.parties(organisation);
+        List<BlockPart> parts = new ArrayList<>();
+        BlockLimit limit = new BlockLimit();
+        // another node may have routed blocks that this one does not have yet
+        for (Map.Entry<Long, BitSet> block : audience.after(parties, after, BlockLimit.BLOCKS_MAX)
+                .headMap(blocks.head().height(), true)
+                .entrySet()) {
+            parts.add(audience.part(blocks.at(block.getKey()), block.getValue(), parties));
+            limit.count(parts.getLast());
+            if (limit.isReached()) {
+                break;
+            }
+        }
+        return new Due(parties, parts, limit.isReached());
+    }
+
+    /** Returns the cursor's new height. */
+    private long apply(Session session, Due due, long expected) {
+        long height = model.cursorToMove(session).height();
+        if (height < expected) {
+            return height;
+        }
+        projection.apply(
+                session,
+                due.parties(),
+                due.blocks().stream().filter(block -> block.height() > height).toList());
+        return Math.max(height, due.blocks().getLast().height());
+    }
+
+    private Position position(OrganisationId organisation) {
+        return positions.computeIfAbsent(organisation, unknown -> new Position());
     }
 }

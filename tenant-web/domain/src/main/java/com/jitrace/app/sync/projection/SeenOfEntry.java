@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.Statement;
 import java.util.ArrayList;
 import java.util.List;

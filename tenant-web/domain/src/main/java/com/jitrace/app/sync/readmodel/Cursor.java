@@ -4,7 +4,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The last block that this database has projected; one row. */
+/** The last block that concerned this organisation and was projected; one row. */
 @Entity
 @Table(name = "rm_cursor")
 public class Cursor {
@@ -15,6 +15,7 @@ public class Cursor {
 
     private long height;
     private long blockTime;
+    private long rightsHeight;
 
     protected Cursor() {}
 
@@ -29,10 +30,20 @@ public class Cursor {
     }
 
     public void moveTo(long newHeight, long newBlockTime) {
-        if (newHeight != height + 1) {
+        if (newHeight <= height) {
             throw new IllegalStateException("block " + newHeight + " cannot follow block " + height);
         }
         height = newHeight;
         blockTime = newBlockTime;
+    }
+
+    /** Height of the last block that changed a licence or an authorisation. */
+    long rightsHeight() {
+        return rightsHeight;
+    }
+
+    /** Notes that the last block changed a licence or an authorisation. */
+    public void rightsChanged() {
+        rightsHeight = height;
     }
 }

@@ -102,6 +102,14 @@ public class ItemEvent {
         return this;
     }
 
+    int part() {
+        return id.part();
+    }
+
+    String fromParty() {
+        return fromParty;
+    }
+
     String ownerKey() {
         return ownerKey;
     }

@@ -6,7 +6,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** The row for items first…last of a batch that are all in one state; {@link Run} is the value. */
+/** The row for items first…last of a batch that are all in one state; {@link Run} is the value. Only {@link RunBuffer} writes it. */
 @Entity
 @Table(name = "rm_run")
 public class ItemRun {
@@ -28,23 +28,6 @@ public class ItemRun {
 
     @SuppressWarnings("NullAway.Init")
     protected ItemRun() {}
-
-    ItemRun(String ref, Run run) {
-        this.id = new Id(ref, run.first());
-        become(run);
-    }
-
-    /** Takes over the values of another run that begins with the same item. */
-    final void become(Run run) {
-        this.lastIndex = run.last();
-        this.status = run.state().status();
-        this.custodian = run.state().custodian();
-        this.addressee = run.state().addressee();
-        this.region = run.state().region();
-        this.place = run.state().place();
-        this.unit = run.state().unit();
-        this.lot = run.state().lot();
-    }
 
     public String ref() {
         return id.ref();

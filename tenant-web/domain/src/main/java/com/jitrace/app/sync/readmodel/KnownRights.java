@@ -9,8 +9,7 @@ import java.util.List;
 import org.hibernate.Session;
 
 /**
- * Caches the licences and authorisations of the most active organisations. They are projected from the chain and change only in a transaction that
- * moves the cursor, so a cached value is valid as long as the cursor has the same height.
+ * Caches the licences and authorisations of the most active organisations. A cached value is valid until the cursor says that a block has changed them.
  */
 @ApplicationScoped
 public class KnownRights {
@@ -19,7 +18,7 @@ public class KnownRights {
     /**
      * The rights in an organisation's database at one height; the entities are detached.
      *
-     * @param height of the cursor when they were read
+     * @param height of the last block that changed them
      */
     public record Rights(long height, List<CertifiedLicence> licences, List<CertifiedAuthorisation> authorisations) {
         public Rights {
@@ -44,10 +43,10 @@ public class KnownRights {
      */
     public Rights at(Session session, OrganisationId organisation, Cursor cursor) {
         Rights last = known.getIfPresent(organisation);
-        if (last != null && last.height() == cursor.height()) {
+        if (last != null && last.height() == cursor.rightsHeight()) {
             return last;
         }
-        Rights read = new Rights(cursor.height(), model.licences(session), model.authorisations(session));
+        Rights read = new Rights(cursor.rightsHeight(), model.licences(session), model.authorisations(session));
         known.put(organisation, read);
         return read;
     }

@@ -5,8 +5,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /**
- * A packed unit on the chain, such as a pallet or a case. Every read model has a row for every unit, because a unit is packed before its later
- * receivers are known. Whether an organisation may see the contents is checked separately.
+ * A packed unit on the chain, such as a pallet or a case. A read model has the units of its own goods and those that were packed by it or
+ * sent to it. A unit that has gone on to others stays as it was last seen.
  */
 @Entity
 @Table(name = "rm_unit")

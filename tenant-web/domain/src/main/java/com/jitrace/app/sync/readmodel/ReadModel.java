@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.LockModeType;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.List;
@@ -17,6 +18,11 @@ public class ReadModel {
 
     public Cursor cursor(Session session) {
         return session.find(Cursor.class, Cursor.ONLY);
+    }
+
+    /** The cursor, locked for the caller that moves it: another web node that projects into this database waits until the transaction ends. */
+    public Cursor cursorToMove(Session session) {
+        return session.find(Cursor.class, Cursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
     }
 
     public Optional<CertifiedParty> party(Session session, String id) {
@@ -58,8 +64,8 @@ public class ReadModel {
 
     /** The runs of a batch that overlap first…last, ascending. */
     public List<Run> runs(Session session, String ref, int first, int last) {
-        return touching(session, ref, first, last, Integer.MAX_VALUE).stream()
-                .map(ItemRun::run)
+        return RunTable.READ_MODEL.read(session, ref, List.of(new Run.Span(first, last))).stream()
+                .filter(run -> run.last() >= first)
                 .toList();
     }
 
@@ -137,30 +143,15 @@ public class ReadModel {
 
     /** The state of one item; {@link ItemState#UNTOLD} when this organisation has seen no entry about it. */
     public ItemState state(Session session, String ref, int index) {
-        return session.createQuery(
-                        "from ItemRun r where r.id.ref = :ref and r.id.firstIndex <= :index order by r.id.firstIndex"
-                                + " desc",
-                        ItemRun.class)
-                .setParameter("ref", ref)
-                .setParameter("index", index)
-                .setMaxResults(1)
-                .uniqueResultOptional()
-                .map(ItemRun::run)
-                .filter(run -> index <= run.last())
+        return runs(session, ref, index, index).stream()
+                .findFirst()
                 .map(Run::state)
                 .orElse(ItemState.UNTOLD);
     }
 
     /** The journey of one item, oldest step first. */
     public List<ItemEvent> journey(Session session, String ref, int index) {
-        return session.createQuery(
-                        "from ItemEvent e where e.ref = :ref and e.firstIndex <= :index and e.lastIndex >= :index"
-                                + " order by e.id.leafIndex, e.id.part",
-                        ItemEvent.class)
-                .setParameter("ref", ref)
-                .setParameter("index", index)
-                .setMaxResults(ROWS_MAX)
-                .list();
+        return new EventRows(session).of(ref, index, ROWS_MAX);
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */
@@ -291,24 +282,5 @@ public class ReadModel {
                 .setParameter("index", index)
                 .setMaxResults(ROWS_MAX);
         return (units.isEmpty() ? query : query.setParameterList("units", units)).list();
-    }
-
-    /** The first rows of the runs that overlap first…last or are next to it. */
-    static List<ItemRun> beside(Session session, String ref, int first, int last, int rowsMax) {
-        return touching(session, ref, Math.max(0, first - 1), last == Integer.MAX_VALUE ? last : last + 1, rowsMax);
-    }
-
-    /** Runs never overlap. So the only run that begins before {@code first} and can reach it is the last one, and the query reads no earlier row. */
-    private static List<ItemRun> touching(Session session, String ref, int first, int last, int rowsMax) {
-        return session.createQuery(
-                        "from ItemRun r where r.id.ref = :ref and r.id.firstIndex <= :last and r.lastIndex >= :first"
-                                + " and r.id.firstIndex >= coalesce((select max(b.id.firstIndex) from ItemRun b"
-                                + " where b.id.ref = :ref and b.id.firstIndex <= :first), 0) order by r.id.firstIndex",
-                        ItemRun.class)
-                .setParameter("ref", ref)
-                .setParameter("first", first)
-                .setParameter("last", last)
-                .setMaxResults(rowsMax)
-                .list();
     }
 }

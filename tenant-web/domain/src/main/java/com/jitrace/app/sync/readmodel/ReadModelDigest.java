@@ -11,10 +11,9 @@ import java.util.HexFormat;
 import java.util.List;
 import org.hibernate.Session;
 
-/** SHA-256 over every row of a read model, without the sums, in the order of the keys: the same chain gives the same digest. */
+/** SHA-256 over every row of a read model, without the sums and the cursor, in the order of the keys: the same chain gives the same digest. */
 public final class ReadModelDigest {
     private static final List<String> TABLES = List.of(
-            "rm_cursor",
             "rm_party",
             "rm_licence",
             "rm_product",

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +18,13 @@ public record Run(int first, int last, ItemState state) {
 
     /** Items first…last, both included. */
     public record Span(int first, int last) {
+        /** The ranges that an entry names, ascending and disjoint as the chain demands. */
+        public static List<Span> of(BatchItems items) {
+            return items.ranges().ranges().stream()
+                    .map(range -> new Span(range.first(), range.last()))
+                    .toList();
+        }
+
         /** The items in both spans. */
         public Optional<Span> and(Span other) {
             int from = Math.max(first, other.first);

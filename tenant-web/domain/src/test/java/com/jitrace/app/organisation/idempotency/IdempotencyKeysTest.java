@@ -118,7 +118,7 @@ class IdempotencyKeysTest {
     }
 
     private IdempotencyKeys anotherNode() {
-        return new IdempotencyKeys(databases, APPLICATION.clock(), Runnable::run);
+        return new IdempotencyKeys(databases, APPLICATION.clock());
     }
 
     private static KeyedAttempt begin(IdempotencyKeys node, KeyedRequest request) {

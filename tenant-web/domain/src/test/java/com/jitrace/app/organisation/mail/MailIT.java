@@ -277,7 +277,7 @@ class MailIT {
 
     private List<Mail> inbox(String address) {
         APPLICATION.deliverEvents();
-        APPLICATION.the(MailingNotifications.class).round(BRAND.id());
+        APPLICATION.the(MailingNotifications.class).run(BRAND.id());
         sending.round();
         return server.to(address).stream().map(MailIT::read).toList();
     }

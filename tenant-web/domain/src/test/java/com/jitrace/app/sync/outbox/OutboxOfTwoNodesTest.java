@@ -2,7 +2,6 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -11,7 +10,6 @@ import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.ManualClock;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Revoke;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,15 +114,13 @@ class OutboxOfTwoNodesTest {
     private void decide(String auth) {
         DATABASES.of(ORGANISATION, session -> {
             keyring.partyKey(session, ORGANISATION, PARTY, ORGANISATION);
-            session.persist(new OutboxRow(
-                    PARTY, "revoke", StatementText.write(List.of(new Revoke(auth))), "d".repeat(32), clock.millis()));
+            session.persist(new OutboxRow(PARTY, "revoke", List.of(new Revoke(auth)), "d".repeat(32), clock.millis()));
             return true;
         });
     }
 
     private OutboxSender sending(String digit, CountingChain chain) {
-        return new OutboxSender(DATABASES, keyring, chain, clock, new SecureRandom())
-                .with(APPLICATION.the(Events.class), new WebNode(digit.repeat(32)));
+        return TestSenders.on(chain, clock, new WebNode(digit.repeat(32)));
     }
 
     private static void sendAll(OutboxSender node) {

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -15,10 +14,10 @@ import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.signing.SignedBatch;
 import java.lang.reflect.Proxy;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -69,8 +68,12 @@ class OutboxSenderTest {
         roundWith(batch -> {
             Thread.ofPlatform()
                     .start(() -> databases.of(brand.id(), session -> {
-                        newest(session).madeFinal(1, 0);
-                        session.flush();
+                        new OpenRows(session)
+                                .madeFinal(
+                                        List.of(Objects.requireNonNull(
+                                                newest(session).batchId())),
+                                        1,
+                                        0);
                         written.complete(true);
                         // the sender waits for this transaction, so only the time ends it
                         return roundOver
@@ -89,7 +92,10 @@ class OutboxSenderTest {
     void anOpenRowThatTheProjectionHasPassedIsFinished() {
         application.settle();
         databases.of(brand.id(), session -> {
-            newest(session).submitted(0);
+            Sql.of(
+                            "UPDATE outbox SET state = 'SUBMITTED' WHERE id = ?",
+                            newest(session).id())
+                    .execute(session);
             return true;
         });
         application.clock().move(A_LONG_STOP);
@@ -105,8 +111,7 @@ class OutboxSenderTest {
                 (proxy, method, arguments) -> method.getName().equals("submit")
                         ? submit.apply((SignedBatch) arguments[0])
                         : method.invoke(chain, arguments));
-        new OutboxSender(databases, application.the(Keyring.class), disturbed, application.clock(), new SecureRandom())
-                .with(application.the(Events.class), application.the(WebNode.class))
+        TestSenders.on(disturbed, application.clock(), application.the(WebNode.class))
                 .round(brand.id());
     }
 

@@ -2,15 +2,19 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Provisioning;
-import com.jitrace.app.sync.readmodel.ReadModelWriter;
+import com.jitrace.app.sync.outbox.OutboxSender;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.gateway.ChainGateway;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -23,18 +27,17 @@ class BrokenDatabaseTest {
 
     @Test
     void theOthersGoOnAndTheOneThatIsBehindIsNamedOnceAndCatchesUp() {
-        OrganisationId first = TestOrganisation.brand(application, "First").id();
-        OrganisationId second = TestOrganisation.brand(application, "Second").id();
+        TestOrganisation first = TestOrganisation.brand(application, "First");
+        TestOrganisation second = TestOrganisation.brand(application, "Second");
         // each of them once, because one comes before the other
-        breakOneOf(first, second);
-        breakOneOf(second, first);
+        breakOneOf(first, second, 1);
+        breakOneOf(second, first, 2);
     }
 
-    private void breakOneOf(OrganisationId broken, OrganisationId sound) {
-        long head = application.the(ChainGateway.class).head().height();
-        for (OrganisationId each : List.of(broken, sound)) {
-            application.the(Provisioning.class).emptyReadModel(each);
-        }
+    private void breakOneOf(TestOrganisation one, TestOrganisation other, int item) {
+        long head = certifyAProductOf(List.of(one, other), item);
+        OrganisationId broken = one.id();
+        OrganisationId sound = other.id();
         change(broken, "update rm_cursor set id = 2");
         Told told = new Told(broken.value());
         Logger log = Logger.getLogger(Projector.class.getName());
@@ -65,7 +68,7 @@ class BrokenDatabaseTest {
     private long height(OrganisationId organisation) {
         return databases.of(
                 organisation,
-                session -> new ReadModelWriter(session).cursorToMove().height());
+                session -> application.the(ReadModel.class).cursor(session).height());
     }
 
     /** Keeps the lines that name an organisation. */
@@ -89,5 +92,18 @@ class BrokenDatabaseTest {
 
         @Override
         public void close() {}
+    }
+
+    /** Returns the height of the block, which is not projected yet. */
+    private long certifyAProductOf(List<TestOrganisation> brands, int item) {
+        for (TestOrganisation brand : brands) {
+            ProductForm form = new ProductForm(brand.gtin(item), "Tea", "", Map.of(), List.of(), List.of(), List.of());
+            brand.as(
+                    Role.BRAND_ADMIN,
+                    () -> application.the(DescribingProducts.class).take(form));
+            application.the(OutboxSender.class).round(brand.id());
+        }
+        application.certify();
+        return application.the(ChainGateway.class).head().height();
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.trace.Relations;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -78,7 +79,7 @@ class CatenaVehiclesIT {
         ReadModel model = APPLICATION.the(ReadModel.class);
         build();
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(model, session, SLICE, block).write();
+            new BlockWriter(model, session, SLICE, BlockPart.whole(block)).write();
             return true;
         }));
         Relations relations = new Relations(DATABASES, new OwnedByOne(DATABASES, ORGANISATION));

@@ -13,6 +13,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -181,6 +182,7 @@ class PartsProjectionTest {
     void theSameBlocksOnceMoreGiveTheSameRowsForEveryone() {
         block(MAKER, new Disassemble(car(1), parts("1-2", 3), NOTHING));
         block(MAKER, stock(Stock.Flow.OUT, 5, ""));
+        block(MAKER, new Ship(items(CARS, "1"), GARAGE, NOTHING));
         for (Visibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
             again(slice);
             String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
@@ -228,7 +230,7 @@ class PartsProjectionTest {
 
     private void project(Visibility slice) {
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(model, session, slice, block).write();
+            new BlockWriter(model, session, slice, BlockPart.whole(block)).write();
             mostRows = Math.max(mostRows, session.getStatistics().getEntityCount());
             return true;
         }));

@@ -13,6 +13,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
@@ -138,11 +139,9 @@ class ProjectionTest {
     }
 
     @Test
-    void aBlockIsWrittenOnceAndInItsOrder() {
+    void aBlockIsWrittenOnlyOnce() {
         block(BRAND, new Ship(items(0, 9), SHOP, Details.none()));
-        block(SHOP, new Receive(items(20, 29), LYON));
         chain.subList(0, 3).forEach(block -> write(OF_THE_BRAND, block));
-        assertThatThrownBy(() -> write(OF_THE_BRAND, chain.get(4))).hasMessageContaining("cannot follow");
         assertThatThrownBy(() -> write(OF_THE_BRAND, chain.get(2))).isInstanceOf(RuntimeException.class);
         assertThat(height()).isEqualTo(3);
         assertThat(acts(3)).containsExactly("release");
@@ -224,7 +223,7 @@ class ProjectionTest {
 
     private static void write(Visibility slice, CertifiedBlock block) {
         DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(model, session, slice, block).write();
+            new BlockWriter(model, session, slice, BlockPart.whole(block)).write();
             return true;
         });
     }

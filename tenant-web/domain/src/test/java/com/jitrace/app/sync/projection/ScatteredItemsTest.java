@@ -9,8 +9,10 @@ import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.ReadModelWriter;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
@@ -34,7 +36,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.hibernate.stat.Statistics;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,7 @@ class ScatteredItemsTest {
     private static final String HASH = "1".repeat(64);
     private static final String REF = "7F3KQ";
     private static final int SOLD = Limits.ENTRY_RANGES_MAX;
-    private static final int QUERIES_MAX = 100;
+    private static final int STATEMENTS_MAX = 150;
 
     private long height;
     private long leaves;
@@ -62,9 +63,9 @@ class ScatteredItemsTest {
     }
 
     @Test
-    void eachSecondItemIsSoldWithFewQueries() {
+    void eachSecondItemIsSoldWithFewStatements() {
         Visibility seller = new Visibility(Set.of(BRAND), Set.of(BRAND), Set.of());
-        assertThat(queriesOfTheSale(seller)).isLessThan(QUERIES_MAX);
+        assertThat(statementsOfTheSale(seller)).isLessThan(STATEMENTS_MAX);
         List<Run> runs = runs();
         assertThat(runs).hasSize(2 * SOLD);
         for (Run run : runs) {
@@ -77,7 +78,7 @@ class ScatteredItemsTest {
 
     @Test
     void anOrganisationThatMayNotSeeTheItemsHasNearlyNoWork() {
-        assertThat(queriesOfTheSale(new Visibility(Set.of(STRANGER), Set.of(), Set.of())))
+        assertThat(statementsOfTheSale(new Visibility(Set.of(STRANGER), Set.of(), Set.of())))
                 .isLessThan(10);
         assertThat(runs()).isEmpty();
     }
@@ -95,8 +96,10 @@ class ScatteredItemsTest {
                 spans.add(new Run.Span(i, i));
             }
             DATABASES.of(ORGANISATION, session -> {
-                new ReadModelWriter(session)
-                        .eachGroup(REF, spans, (touched, some) -> touched.change(some, s -> s.withCustodian(who)));
+                RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
+                runs.preload(REF, spans);
+                spans.forEach(span -> runs.change(REF, span, state -> state.withCustodian(who)));
+                runs.flush();
                 return true;
             });
         }
@@ -121,7 +124,7 @@ class ScatteredItemsTest {
         return DATABASES.of(ORGANISATION, session -> MODEL.runs(session, REF));
     }
 
-    private long queriesOfTheSale(Visibility slice) {
+    private long statementsOfTheSale(Visibility slice) {
         write(slice, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
         write(slice, new Issue(REF, BRAND, 2 * SOLD, "8".repeat(32), PRODUCT, HASH));
         write(slice, new Release(Goods.items(REF, Ranges.of(0, 2 * SOLD - 1)), Optional.empty(), Details.none()));
@@ -132,7 +135,7 @@ class ScatteredItemsTest {
         return write(slice, new Sell(items, Details.none().withPlace(Place.of("FR-ARA"))));
     }
 
-    /** Writes a block with one statement; returns the number of queries. */
+    /** Writes a block with one statement; returns the number of SQL statements. */
     private long write(Visibility slice, Statement statement) {
         height++;
         SignedBatch batch = new BatchSigner(HASH, BRAND, BRAND, SecretKey.ofSeed(new byte[32]))
@@ -142,12 +145,10 @@ class ScatteredItemsTest {
         bytes.add(new byte[] {0}); // in place of the block leaf, which the projection does not read
         CertifiedBlock block = new CertifiedBlock(height, 1_000 * height, leaves, bytes, "");
         leaves += bytes.size();
-        return DATABASES.of(ORGANISATION, session -> {
-            Statistics statistics = session.getSessionFactory().getStatistics();
-            statistics.setStatisticsEnabled(true);
-            statistics.clear();
-            new BlockWriter(MODEL, session, slice, block).write();
-            return statistics.getQueryExecutionCount();
-        });
+        return APPLICATION
+                .count(() -> DATABASES.of(
+                        ORGANISATION,
+                        session -> new BlockWriter(MODEL, session, slice, BlockPart.whole(block)).write()))
+                .statements();
     }
 }

@@ -40,14 +40,17 @@ class KnownRightsTest {
     }
 
     @Test
-    void whatWasReadHoldsUntilTheCursorMoves() {
+    void whatWasReadHoldsUntilABlockChangesRights() {
         Cursor cursor = new Cursor();
         cursor.moveTo(1, 10);
         assertThat(granted(ONE, cursor)).isEqualTo(100);
         model.granted = 200;
         assertThat(granted(ONE, cursor)).as("at the same height").isEqualTo(100);
         cursor.moveTo(2, 20);
-        assertThat(granted(ONE, cursor)).as("one block later").isEqualTo(200);
+        assertThat(granted(ONE, cursor)).as("after a block with goods only").isEqualTo(100);
+        cursor.moveTo(3, 30);
+        cursor.rightsChanged();
+        assertThat(granted(ONE, cursor)).isEqualTo(200);
     }
 
     @Test

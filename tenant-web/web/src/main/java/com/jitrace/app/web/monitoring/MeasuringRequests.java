@@ -10,6 +10,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /** Gives each request its {@link RequestId} and measures it, and refuses those that come while the application stops. It is the first filter. */
@@ -36,7 +37,7 @@ public class MeasuringRequests implements Filter {
             answer.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             return;
         }
-        String id = String.format("%08x", random.nextInt());
+        String id = HexFormat.of().toHexDigits(random.nextInt());
         answer.setHeader(RequestId.HEADER, id);
         long begun = System.nanoTime();
         try (RequestId named = RequestId.begin(id)) {

@@ -42,8 +42,8 @@ class ExpiryRule implements MovementRule {
                 .orElseGet(() -> TimeZones.day(
                         clock.millis(), movement.where().map(PlaceInput::region).orElse("")));
         return movement.shares().stream()
-                .flatMap(
-                        share -> databases.of(share.party().tenant(), session -> expired(session, share, day)).stream())
+                .flatMap(share ->
+                        databases.read(share.party().tenant(), session -> expired(session, share, day)).stream())
                 .map(BlockedGoods::refusal)
                 .toList();
     }

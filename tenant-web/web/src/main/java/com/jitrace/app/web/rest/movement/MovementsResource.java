@@ -117,8 +117,8 @@ public class MovementsResource {
         PlaceInput where = where(request, request.site())
                 .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
-        long at = request.at().map(time -> Requests.time(time, "at", now)).orElse(now);
-        return answers.of(movements.record(new SellGoods(goods, where, Optional.of(at))), request.codes(), language);
+        Optional<Long> at = request.at().map(time -> Requests.time(time, "at", now));
+        return answers.of(movements.record(new SellGoods(goods, where, at)), request.codes(), language);
     }
 
     @POST

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.ReadModelDigest;
@@ -36,6 +37,9 @@ public class ReadModelResource {
     private Projector projector;
 
     @Inject
+    private ProjectionProgress progress;
+
+    @Inject
     private Databases databases;
 
     @Inject
@@ -61,8 +65,9 @@ public class ReadModelResource {
     }
 
     private ReadModelAnswer describe(OrganisationId organisation) {
+        ProjectionProgress.Progress routed = progress.of(organisation);
         long height =
-                databases.of(organisation, session -> model.cursor(session).height());
+                routed.completeAt(databases.of(organisation, model::cursor)).height();
         return new ReadModelAnswer(height, databases.of(organisation, ReadModelDigest::of));
     }
 }

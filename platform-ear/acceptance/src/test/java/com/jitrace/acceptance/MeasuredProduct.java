@@ -1,0 +1,100 @@
+package com.jitrace.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.acceptance.load.Processor;
+import com.jitrace.launcher.backup.BackupCommands;
+import com.jitrace.launcher.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The demo with the full compiler, like a server that runs for long. {@code -Djitrace.load.root} names the checkout of another version. */
+final class MeasuredProduct implements AutoCloseable {
+    static final Path ROOT =
+            Path.of(System.getProperty("jitrace.load.root", Running.root().toString()));
+
+    /** Of one core; an idle product and the end of the compiler's work stay below it. */
+    private static final double QUIET_SHARE = 0.1;
+
+    private static final int QUIET_TRIES_MAX = 60;
+
+    private final Path home;
+    private final LauncherProcess launcher;
+    private final Duration startedIn;
+    private final Map<String, Long> processes;
+
+    MeasuredProduct(Path home) throws IOException {
+        long begun = System.nanoTime();
+        this.home = home;
+        this.launcher = LauncherProcess.start(
+                        home,
+                        Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", "", "JITRACE_ROOT", ROOT.toString()))
+                .ready();
+        this.startedIn = Duration.ofNanos(System.nanoTime() - begun);
+        this.processes = LauncherProcess.processes(home);
+    }
+
+    static void say(String format, Object... values) {
+        System.out.println("benchmark: " + String.format(Locale.ROOT, format, values));
+    }
+
+    String url() {
+        return launcher.url();
+    }
+
+    Duration startedIn() {
+        return startedIn;
+    }
+
+    double serverSeconds() {
+        return Processor.seconds(String.valueOf(processes.get("micro")));
+    }
+
+    double databaseSeconds() {
+        return Processor.seconds(String.valueOf(processes.get("mariadbd")));
+    }
+
+    /** Processor time of server and database so far. */
+    double seconds() {
+        return serverSeconds() + databaseSeconds();
+    }
+
+    /** The share of one core that server and database take during this time. */
+    double shareOver(Duration time) throws InterruptedException {
+        double before = seconds();
+        Thread.sleep(time);
+        return (seconds() - before) * 1000 / time.toMillis();
+    }
+
+    /** Waits for the work that follows a load, so that it counts too. */
+    void awaitQuiet() throws InterruptedException {
+        int tries = 0;
+        while (tries < QUIET_TRIES_MAX && shareOver(Duration.ofSeconds(1)) >= QUIET_SHARE) {
+            tries++;
+        }
+    }
+
+    /** Returns the processor time of a backup, which this process makes. */
+    double backUp() throws IOException {
+        Map<String, String> settings =
+                Map.of("JITRACE_ROOT", ROOT.toString(), "JITRACE_HOME", home.toString(), "JITRACE_DEMO", "true");
+        List<String> said = new ArrayList<>();
+        double before = seconds() + Processor.seconds("self");
+        int code = BackupCommands.backup(
+                Settings.from(name -> settings.getOrDefault(name, "")),
+                List.of(Running.newHome("file").toString()),
+                said::add);
+        assertThat(code).as(said.toString()).isZero();
+        return seconds() + Processor.seconds("self") - before;
+    }
+
+    @Override
+    public void close() {
+        launcher.close();
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.acceptance.load;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Sixteen tills, each of which sends its next sale as soon as the last one is accepted. */
+public final class Tills {
+    private static final int TILLS = 16;
+    private static final Pattern SUBMISSION = Pattern.compile("\"submissions\":\\[(\\d+)");
+
+    /** An accepted request, with one of its codes. */
+    public record Sale(long submission, String code, int items) {}
+
+    private final int port;
+    private final String key;
+    private final Iterator<String> codes;
+
+    /** @param codes of the items in stock; each is sold once */
+    public Tills(int port, String key, Iterator<String> codes) {
+        this.port = port;
+        this.key = key;
+        this.codes = codes;
+    }
+
+    /** Sells for so long, and returns the sales in the order of their submissions. Throws if one is not accepted. */
+    public List<Sale> sell(int itemsPerRequest, Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        try (ExecutorService threads = Executors.newFixedThreadPool(TILLS)) {
+            List<CompletableFuture<List<Sale>>> tills = IntStream.range(0, TILLS)
+                    .mapToObj(till -> CompletableFuture.supplyAsync(() -> sellUntil(end, itemsPerRequest), threads))
+                    .toList();
+            return tills.stream()
+                    .flatMap(till -> till.join().stream())
+                    .sorted(Comparator.comparingLong(Sale::submission))
+                    .toList();
+        }
+    }
+
+    public Sale sellOne() {
+        try (Wire wire = new Wire(port)) {
+            return send(wire, next(1));
+        }
+    }
+
+    private List<Sale> sellUntil(long end, int itemsPerRequest) {
+        List<Sale> sales = new ArrayList<>();
+        try (Wire wire = new Wire(port)) {
+            while (System.nanoTime() < end) {
+                sales.add(send(wire, next(itemsPerRequest)));
+            }
+        }
+        return sales;
+    }
+
+    private Sale send(Wire wire, List<String> items) {
+        Wire.Answer answer = wire.post(
+                "/api/v1/sales",
+                key,
+                "{\"region\":\"DE-HH\",\"city\":\"Hamburg\",\"codes\":[\"" + String.join("\",\"", items) + "\"]}");
+        Matcher submission = SUBMISSION.matcher(answer.body());
+        if (answer.status() != 202 || !submission.find()) {
+            throw new IllegalStateException("a sale was not accepted: " + answer);
+        }
+        return new Sale(Long.parseLong(submission.group(1)), items.getFirst(), items.size());
+    }
+
+    private synchronized List<String> next(int count) {
+        return Stream.generate(codes::next).limit(count).toList();
+    }
+}

@@ -1,0 +1,1 @@
+ALTER TABLE notice ADD KEY notice_age (told_at);

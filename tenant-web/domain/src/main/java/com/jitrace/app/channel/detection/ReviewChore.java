@@ -1,0 +1,46 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Looks for late shipments and faded alerts of a brand that has goods overdue or open alerts. */
+@ApplicationScoped
+class ReviewChore implements Chore {
+    private static final Duration EACH_WHILE_IN_USE = Duration.ofMinutes(1);
+    private static final Duration EACH_WHILE_IDLE = Duration.ofHours(1);
+
+    private final WatchingShipments shipments;
+    private final Clock clock;
+    private final Map<OrganisationId, Long> reviewedAt = new ConcurrentHashMap<>();
+
+    @Inject
+    ReviewChore(WatchingShipments shipments, Clock clock) {
+        this.shipments = shipments;
+        this.clock = clock;
+    }
+
+    /** Only a brand's rows name a product. */
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        Sql firstCause = Sql.of(
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
+                NEVER);
+        return (session, look) -> Math.max(
+                firstCause.number(session),
+                reviewedAt.getOrDefault(organisation, 0L)
+                        + (look.inUse() ? EACH_WHILE_IN_USE : EACH_WHILE_IDLE).toMillis());
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
+        shipments.review(organisation);
+        reviewedAt.put(organisation, clock.millis());
+    }
+}

@@ -1,0 +1,84 @@
+package com.jitrace.app.goods.code;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Caches what never changes of the batches that are used most: product, size and key. */
+@ApplicationScoped
+class KnownBatches {
+    private static final int BATCHES_MAX = 20_000;
+
+    /** Bounds how long an unwrapped key stays in memory after its last use. */
+    private static final Duration KEPT_UNUSED = Duration.ofMinutes(10);
+
+    /** A batch that is on the chain. */
+    static final class Batch {
+        private final IssuedItem first;
+        private final byte[] key;
+
+        private Batch(OrganisationId brand, CodeBatch row, byte[] key) {
+            Code code = new BatchCodes(row.ref(), row.gtin(), row.count(), key).code(0);
+            this.first = new IssuedItem(code, brand, row.productId(), row.gtin(), 0, row.count());
+            this.key = key;
+        }
+
+        IssuedItem first() {
+            return first;
+        }
+
+        /** For one thread. */
+        BatchCodes codes() {
+            return new BatchCodes(first.ref(), first.gtin(), first.batchCount(), key);
+        }
+
+        IssuedItem item(Code code, int index) {
+            return new IssuedItem(code, first.brand(), first.productId(), first.gtin(), index, first.batchCount());
+        }
+    }
+
+    /** The brand is part of the key, so that a batch is found only for the organisation from whose database it was read. */
+    private record Whose(OrganisationId brand, String ref) {}
+
+    private final Databases databases;
+    private final Keyring keyring;
+    private final Cache<Whose, Batch> known = Caffeine.newBuilder()
+            .maximumSize(BATCHES_MAX)
+            .expireAfterAccess(KEPT_UNUSED)
+            .build();
+
+    @Inject
+    KnownBatches(Databases databases, Keyring keyring) {
+        this.databases = databases;
+        this.keyring = keyring;
+    }
+
+    /** Call it outside transactions. */
+    Optional<Batch> of(OrganisationId brand, String ref) {
+        return Optional.ofNullable(known.getIfPresent(new Whose(brand, ref)))
+                .or(() -> databases.of(brand, session -> of(session, brand, ref)));
+    }
+
+    /** Call it in a transaction on the brand's database. */
+    Optional<Batch> of(Session session, OrganisationId brand, String ref) {
+        Whose whose = new Whose(brand, ref);
+        return Optional.ofNullable(known.getIfPresent(whose))
+                .or(() -> Optional.ofNullable(session.find(CodeBatch.class, ref))
+                        .map(row -> {
+                            Batch batch = new Batch(
+                                    brand, row, keyring.unwrapBatchKey(session, brand, ref, row.wrappedKey()));
+                            // an order that is not sent may still be rolled back
+                            if (row.state() == CodeBatch.State.SENT) {
+                                known.put(whose, batch);
+                            }
+                            return batch;
+                        }));
+    }
+}

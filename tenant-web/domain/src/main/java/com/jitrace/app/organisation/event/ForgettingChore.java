@@ -1,0 +1,46 @@
+package com.jitrace.app.organisation.event;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+
+/** Deletes old events, about once a day for each organisation that has some. */
+@ApplicationScoped
+class ForgettingChore implements Chore {
+    private static final Duration LATE_BY = Duration.ofDays(1);
+
+    /** After a long stop, old events may still wait for their subscribers. */
+    private static final Duration NOT_AFTER_START = Duration.ofHours(6);
+
+    private final EventLog log;
+    private final long startedAt;
+
+    @Inject
+    ForgettingChore(EventLog log, Clock clock) {
+        this.log = log;
+        this.startedAt = clock.millis();
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) -> Sql.of(
+                        "SELECT happened_at FROM domain_event WHERE number IS NOT NULL ORDER BY number LIMIT 1")
+                .list(
+                        session,
+                        row -> Math.max(
+                                startedAt + NOT_AFTER_START.toMillis(),
+                                row.getLong(1) + EventLog.KEPT.plus(LATE_BY).toMillis()))
+                .stream()
+                .findFirst()
+                .orElse(NEVER);
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
+        log.forgetOldEvents(organisation);
+    }
+}

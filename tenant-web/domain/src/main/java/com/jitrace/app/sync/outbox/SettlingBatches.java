@@ -1,0 +1,87 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Refusal;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.hibernate.Session;
+
+/** Stores what became of a signed batch. Each change holds only while the rows still belong to that batch and are open. */
+@ApplicationScoped
+class SettlingBatches {
+    private final Databases databases;
+    private final SigningBatches signing;
+    private final Events events;
+    private final ReadModel model;
+    private final Clock clock;
+
+    @Inject
+    SettlingBatches(Databases databases, SigningBatches signing, Events events, ReadModel model, Clock clock) {
+        this.databases = databases;
+        this.signing = signing;
+        this.events = events;
+        this.model = model;
+        this.clock = clock;
+    }
+
+    void submitted(OrganisationId organisation, OpenRows.Head batch) {
+        change(organisation, session -> new OpenRows(session).submitted(batch.batchId(), clock.millis()));
+    }
+
+    void expired(OrganisationId organisation, OpenRows.Head batch) {
+        change(organisation, session -> new OpenRows(session).unsign(batch.batchId(), clock.millis()));
+    }
+
+    /** The projection makes rows final. But data of the first release may hold rows that it has passed and that are open all the same. */
+    void finishIfOverlooked(OrganisationId organisation, OpenRows.Head batch, long height) {
+        if (clock.millis() > batch.notAfter()) {
+            change(organisation, session -> {
+                if (model.cursor(session).height() >= height) {
+                    new OpenRows(session).madeFinal(List.of(batch.batchId()), height, clock.millis());
+                }
+            });
+        }
+    }
+
+    /** Refuses the decision that the chain names, and publishes that. Others in the batch are signed again, each alone, since more may be wrong; true if there are any. */
+    boolean refused(OrganisationId organisation, OpenRows.Head batch, Refusal refusal) {
+        return databases.of(organisation, session -> {
+            List<OpenRows.Decision> decisions = new OpenRows(session).of(batch.batchId());
+            List<OpenRows.Decision> others = new ArrayList<>();
+            int entry = refusal.entry();
+            for (OpenRows.Decision decision : decisions) {
+                if (decisions.size() == 1
+                        || (entry >= 0 && entry < decision.statements().size())) {
+                    new OpenRows(session)
+                            .refused(decision, new Refusal(refusal.reason(), entry, refusal.detail()), clock.millis());
+                    events.publish(
+                            session,
+                            new SubmissionRefused(
+                                    decision.id(),
+                                    decision.subject(),
+                                    refusal.reason().name(),
+                                    decision.createdBy()));
+                } else {
+                    others.add(decision);
+                }
+                entry -= decision.statements().size();
+            }
+            signing.signEach(session, organisation, others);
+            return !others.isEmpty();
+        });
+    }
+
+    private void change(OrganisationId organisation, Consumer<Session> change) {
+        databases.of(organisation, session -> {
+            change.accept(session);
+            return true;
+        });
+    }
+}

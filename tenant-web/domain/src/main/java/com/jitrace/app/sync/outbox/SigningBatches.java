@@ -1,0 +1,120 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.signing.BatchSigner;
+import com.jitrace.chain.signing.SecretKey;
+import com.jitrace.chain.signing.SignedBatch;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.hibernate.Session;
+
+/**
+ * Signs decisions. Sales that follow each other share a batch, because its signature and its place in a block cost more than they do. Other decisions
+ * do not: a refused batch could be submitted again by a validator that has seen it, and only a sale certainly cannot happen twice.
+ */
+@ApplicationScoped
+class SigningBatches {
+    private static final long VALID_MILLIS = 300_000;
+
+    /** Well below the chain's limits, so that no batch is refused for being shared. */
+    private static final int SHARED_ENTRIES_MAX = Limits.BATCH_ENTRIES_MAX / 2;
+
+    private static final int SHARED_CHARACTERS_MAX = Limits.BATCH_BYTES_MAX / 8;
+    private static final int SHARED_TOUCHES_MAX = Limits.BLOCK_TOUCHES_MAX / 8;
+
+    private final Keyring keyring;
+    private final ChainGateway chain;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    @Inject
+    SigningBatches(Keyring keyring, ChainGateway chain, Clock clock, RandomGenerator random) {
+        this.keyring = keyring;
+        this.chain = chain;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** @param decisions oldest first */
+    void signTogether(Session session, OrganisationId organisation, List<OpenRows.Decision> decisions) {
+        sign(session, organisation, groups(decisions));
+    }
+
+    void signEach(Session session, OrganisationId organisation, List<OpenRows.Decision> decisions) {
+        sign(session, organisation, decisions.stream().map(List::of).toList());
+    }
+
+    private static List<List<OpenRows.Decision>> groups(List<OpenRows.Decision> decisions) {
+        List<List<OpenRows.Decision>> groups = new ArrayList<>();
+        Size size = Size.NONE;
+        for (OpenRows.Decision next : decisions) {
+            size = size.plus(next);
+            if (groups.isEmpty() || !size.fits() || !mayShare(groups.getLast().getFirst(), next)) {
+                groups.add(new ArrayList<>());
+                size = Size.NONE.plus(next);
+            }
+            groups.getLast().add(next);
+        }
+        return groups;
+    }
+
+    private static boolean mayShare(OpenRows.Decision one, OpenRows.Decision other) {
+        return one.onlySells() && other.onlySells() && one.partyId().equals(other.partyId());
+    }
+
+    private record Size(int entries, int characters, long touches) {
+        static final Size NONE = new Size(0, 0, 0);
+
+        Size plus(OpenRows.Decision decision) {
+            return new Size(
+                    entries + decision.statements().size(),
+                    characters + decision.characters(),
+                    touches
+                            + decision.statements().stream()
+                                    .mapToLong(Statement::touches)
+                                    .sum());
+        }
+
+        boolean fits() {
+            return entries <= SHARED_ENTRIES_MAX
+                    && characters <= SHARED_CHARACTERS_MAX
+                    && touches <= SHARED_TOUCHES_MAX;
+        }
+    }
+
+    private void sign(Session session, OrganisationId organisation, List<List<OpenRows.Decision>> groups) {
+        Map<String, BatchSigner> signers = new HashMap<>();
+        long notAfter = Math.max(clock.millis(), chain.head().time()) + VALID_MILLIS;
+        for (List<OpenRows.Decision> group : groups) {
+            SignedBatch batch = signers.computeIfAbsent(
+                            group.getFirst().partyId(), party -> signer(session, organisation, party))
+                    .sign(
+                            OrganisationId.random(random).value(),
+                            notAfter,
+                            group.stream()
+                                    .flatMap(decision -> decision.statements().stream())
+                                    .toList());
+            new OpenRows(session).signed(group, batch, notAfter, clock.millis());
+        }
+    }
+
+    private BatchSigner signer(Session session, OrganisationId organisation, String party) {
+        PartyKey key = session.find(PartyKey.class, party);
+        return new BatchSigner(
+                chain.genesis().chainId(),
+                key.partyId(),
+                key.keyId(),
+                SecretKey.ofSeed(keyring.seed(session, organisation, key)));
+    }
+}

@@ -1,0 +1,107 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Reason;
+import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.gateway.Submission;
+import com.jitrace.chain.signing.SignedBatch;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Submits signed batches in order and asks for their outcome. A batch is signed again only when the chain has refused it, or does not have it while a
+ * certified block is later than its last valid time: otherwise both versions could be certified.
+ */
+@ApplicationScoped
+class SubmittingBatches {
+    private enum Step {
+        SETTLED,
+        UNDECIDED,
+        /** The rows after it must wait for the next round. */
+        BLOCKED
+    }
+
+    private final Databases databases;
+    private final ChainGateway chain;
+    private final BatchDeliveries deliveries;
+    private final SettlingBatches settling;
+
+    @Inject
+    SubmittingBatches(Databases databases, ChainGateway chain, BatchDeliveries deliveries, SettlingBatches settling) {
+        this.databases = databases;
+        this.chain = chain;
+        this.deliveries = deliveries;
+        this.settling = settling;
+    }
+
+    /**
+     * Only sales overtake a shared batch that is undecided: it may be refused for one sale, and a return of another would then come before that
+     * sale.
+     */
+    void submit(OrganisationId organisation, List<OpenRows.Head> open) {
+        List<String> undecidedSales = new ArrayList<>();
+        for (OpenRows.Head batch : open) {
+            if (!batch.isSigned()
+                    || (!batch.onlySells() && !batch.submitted() && isAnyShared(organisation, undecidedSales))) {
+                return;
+            }
+            Step step = step(organisation, batch);
+            if (step == Step.BLOCKED) {
+                return;
+            } else if (step == Step.UNDECIDED && batch.onlySells()) {
+                undecidedSales.add(batch.batchId());
+            }
+        }
+    }
+
+    private boolean isAnyShared(OrganisationId organisation, List<String> batchIds) {
+        return !batchIds.isEmpty()
+                && databases.read(organisation, session -> new OpenRows(session).count(batchIds)) > batchIds.size();
+    }
+
+    private Step step(OrganisationId organisation, OpenRows.Head batch) {
+        // read first: a batch that the chain does not have after a block of that time can never come
+        boolean expired = chain.head().time() > batch.notAfter();
+        Outcome outcome = chain.outcome(batch.batchId());
+        if (outcome instanceof Outcome.Final certified) {
+            settling.finishIfOverlooked(organisation, batch, certified.height());
+            return Step.SETTLED;
+        } else if (outcome instanceof Outcome.Refused refused && isForGood(refused.refusal())) {
+            return refuse(organisation, batch, refused.refusal());
+        } else if (outcome instanceof Outcome.Waiting && batch.submitted()) {
+            return Step.UNDECIDED;
+        } else if (expired && !(outcome instanceof Outcome.Waiting)) {
+            settling.expired(organisation, batch);
+            return Step.BLOCKED;
+        }
+        return deliveries
+                .deliver(organisation, batch)
+                .map(bytes -> submit(organisation, batch, bytes))
+                .orElse(Step.BLOCKED);
+    }
+
+    private Step submit(OrganisationId organisation, OpenRows.Head batch, SignedBatch bytes) {
+        Submission submission = chain.submit(bytes);
+        if (submission instanceof Submission.Refused refused && isForGood(refused.refusal())) {
+            return refuse(organisation, batch, refused.refusal());
+        } else if (submission instanceof Submission.Accepted) {
+            settling.submitted(organisation, batch);
+            return Step.UNDECIDED;
+        }
+        return Step.BLOCKED;
+    }
+
+    private Step refuse(OrganisationId organisation, OpenRows.Head batch, Refusal refusal) {
+        return settling.refused(organisation, batch, refusal) ? Step.BLOCKED : Step.SETTLED;
+    }
+
+    /** A batch that only came too late, as after a long stop or a restore, is signed again. */
+    private static boolean isForGood(Refusal refusal) {
+        return refusal.reason() != Reason.EXPIRED;
+    }
+}

@@ -1,0 +1,26 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.chain.entry.Limits;
+
+/** Counts the blocks of one transaction, which must end in time and fit into memory. */
+final class BlockLimit {
+    static final int BLOCKS_MAX = 50;
+    private static final long TOUCHES_MAX = Limits.BLOCK_TOUCHES_MAX;
+
+    private int blocks;
+    private long entries;
+    private long touches;
+
+    void count(BlockPart block) {
+        blocks++;
+        entries += block.entries().size();
+        touches += block.entries().stream()
+                .mapToLong(line -> line.statement().touches())
+                .sum();
+    }
+
+    boolean isReached() {
+        return blocks >= BLOCKS_MAX || entries >= Limits.BLOCK_LEAVES_MAX || touches >= TOUCHES_MAX;
+    }
+}

@@ -1,0 +1,85 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.Units;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The rows that one block changes in a read model, collected so that many are written by one statement. */
+final class BlockRows {
+    private final ReadModel model;
+    private final Session session;
+    private final RunBuffer runs;
+    private final SumWriter sums = new SumWriter();
+    private final List<ItemEvent> steps = new ArrayList<>();
+    private final Map<String, Boolean> ownBatches = new HashMap<>();
+    private final Map<String, Optional<RecallFlag>> unitRecalls = new HashMap<>();
+    private Optional<Boolean> anyUnitRecalled = Optional.empty();
+
+    BlockRows(ReadModel model, Session session) {
+        this.model = model;
+        this.session = session;
+        this.runs = new RunBuffer(session, RunTable.READ_MODEL);
+    }
+
+    Session session() {
+        return session;
+    }
+
+    RunBuffer runs() {
+        return runs;
+    }
+
+    SumWriter sums() {
+        return sums;
+    }
+
+    void add(ItemEvent step) {
+        steps.add(step);
+    }
+
+    /** Whether this organisation issued the batch. */
+    boolean isOwn(String ref) {
+        return ownBatches.computeIfAbsent(
+                ref, unknown -> model.batch(session, ref).isPresent());
+    }
+
+    /** The oldest recall in force of a unit, or of one around it. */
+    Optional<RecallFlag> recallOf(String unit) {
+        if (anyUnitRecalled.isEmpty()) {
+            anyUnitRecalled =
+                    Optional.of(Sql.of("SELECT COUNT(*) FROM rm_recall WHERE scope = 'unit' AND lifted_at = 0")
+                                    .number(session)
+                            > 0);
+        }
+        return anyUnitRecalled.get()
+                ? unitRecalls.computeIfAbsent(
+                        unit,
+                        unknown -> new Units(session).recalls(unit).stream().findFirst())
+                : Optional.empty();
+    }
+
+    /**
+     * Makes the changes visible to queries. It also empties the session: every query checks all its entities for changes, so the time for a block of
+     * thousands of statements would grow with the square of their number.
+     */
+    void flush() {
+        runs.flush();
+        new EventRows(session).insert(steps);
+        steps.clear();
+        unitRecalls.clear();
+        anyUnitRecalled = Optional.empty();
+        session.flush();
+        session.clear();
+    }
+}

@@ -1,0 +1,33 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Brings a read model up to date that a stop, a crash or an interrupted rebuild has left behind. */
+@ApplicationScoped
+class FollowingChore implements Chore {
+    private final ProjectionProgress progress;
+    private final ReadModel model;
+    private final Projector projector;
+
+    @Inject
+    FollowingChore(ProjectionProgress progress, ReadModel model, Projector projector) {
+        this.progress = progress;
+        this.model = model;
+        this.projector = projector;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        long dueHeight = progress.of(organisation).dueHeight();
+        return (session, look) -> model.cursor(session).height() < dueHeight ? look.now() : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
+        projector.tryToFollow(organisation, true);
+    }
+}

@@ -1,0 +1,84 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockRouter;
+import com.jitrace.app.sync.routing.ParsedBlocks;
+import com.jitrace.chain.gateway.Head;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.hibernate.Session;
+
+/** Projects new blocks into the control database, and finds the organisations that they concern. */
+@ApplicationScoped
+class RoutingBlocks {
+    private record Routed(long height, Map<OrganisationId, Long> concerned) {}
+
+    private final Databases databases;
+    private final ParsedBlocks blocks;
+    private final OrganisationActivity activity;
+    private final ProjectionProgress progress;
+    private final ReentrantLock routing = new ReentrantLock();
+
+    /** The last block whose audience this node has woken; at a start, {@link FollowingChore} finds those that earlier blocks left behind. */
+    private OptionalLong announced = OptionalLong.empty();
+
+    @Inject
+    RoutingBlocks(
+            Databases databases, ParsedBlocks blocks, OrganisationActivity activity, ProjectionProgress progress) {
+        this.databases = databases;
+        this.blocks = blocks;
+        this.activity = activity;
+        this.progress = progress;
+    }
+
+    /** Routes up to the newest certified block, and passes on each organisation that has to follow. */
+    void route(Consumer<OrganisationId> wake) {
+        routing.lock();
+        try {
+            Head head = blocks.head();
+            while (announced.orElse(-1) < head.height()) {
+                Routed routed = databases.bookkeeping(session -> routeSome(session, head.height()));
+                announced = OptionalLong.of(routed.height());
+                progress.routed(
+                        routed.height(),
+                        routed.height() == head.height()
+                                ? head.time()
+                                : blocks.at(routed.height()).time(),
+                        routed.concerned());
+                routed.concerned().keySet().forEach(wake);
+            }
+        } finally {
+            routing.unlock();
+        }
+    }
+
+    /** Another web node may have routed these blocks already. */
+    private Routed routeSome(Session session, long head) {
+        ControlCursor cursor = session.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
+        long from = announced.orElse(cursor.routedHeight());
+        BlockLimit limit = new BlockLimit();
+        while (cursor.routedHeight() < head && !limit.isReached()) {
+            BlockPart block = blocks.at(cursor.routedHeight() + 1);
+            if (block.height() > cursor.height()) {
+                BatchOwners.apply(session, block);
+                cursor.moveTo(block.height());
+            }
+            new BlockRouter(session, block).route();
+            cursor.routed(block.height());
+            limit.count(block);
+        }
+        long reached = Math.min(head, cursor.routedHeight());
+        Map<OrganisationId, Long> concerned = new BlockAudience(session).organisations(from, reached);
+        activity.noteUse(session, concerned.keySet());
+        return new Routed(reached, concerned);
+    }
+}

@@ -1,0 +1,107 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Reads and writes the steps of items without Hibernate, which would cost more than the database does for each sale and verdict. */
+public record EventRows(Session session) {
+    private static final String COLUMNS =
+            "leaf_index, part, ref, first_index, last_index, act, author, to_party, entry, packed_in, via_unit, owner_key, from_party,"
+                    + " prior_status, prior_custodian, prior_addressee, prior_place, prior_region, prior_unit, prior_lot, captured_at, country, region, opening, height, block_time";
+
+    private static final int BITS_PER_LEVEL = 4;
+
+    /** Enough for the largest batch. */
+    private static final int LEVEL_MAX = 7;
+
+    public void insert(List<ItemEvent> events) {
+        Sql.insert(
+                session,
+                "INSERT INTO rm_event (" + COLUMNS + ", span_level)",
+                events.stream().map(EventRows::values).toList(),
+                "");
+    }
+
+    /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
+    List<ItemEvent> of(String ref, int index, int rowsMax) {
+        List<Sql> levels = IntStream.rangeClosed(0, LEVEL_MAX)
+                .mapToObj(level -> Sql.of(
+                        "span_level = ? AND first_index BETWEEN ? AND ?",
+                        level,
+                        index + 1 - (1 << (BITS_PER_LEVEL * level)),
+                        index))
+                .toList();
+        return Sql.of(
+                        "SELECT " + COLUMNS
+                                + " FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND (?) AND last_index >= ? ORDER BY leaf_index, part LIMIT ?",
+                        ref,
+                        Sql.joined(" OR ", levels),
+                        index,
+                        rowsMax)
+                .list(session, EventRows::read);
+    }
+
+    /** The number of hex digits of the distance from its first item to its last. */
+    private static int level(ItemEvent event) {
+        return Math.ceilDiv(Integer.SIZE - Integer.numberOfLeadingZeros(event.last() - event.first()), BITS_PER_LEVEL);
+    }
+
+    private static List<Object> values(ItemEvent event) {
+        ItemState prior = event.prior();
+        return List.of(
+                event.leafIndex(),
+                event.part(),
+                event.ref(),
+                event.first(),
+                event.last(),
+                event.act(),
+                event.author(),
+                event.toParty(),
+                event.entry(),
+                event.packedIn(),
+                event.viaUnit(),
+                event.ownerKey(),
+                event.fromParty(),
+                prior.status(),
+                prior.custodian(),
+                prior.addressee(),
+                prior.place(),
+                prior.region(),
+                prior.unit(),
+                prior.lot(),
+                event.capturedAt(),
+                event.country(),
+                event.region(),
+                event.opening(),
+                event.height(),
+                event.blockTime(),
+                level(event));
+    }
+
+    private static ItemEvent read(ResultSet row) throws SQLException {
+        ItemEvent.Id id = new ItemEvent.Id(row.getLong(1), row.getInt(2));
+        ItemState.Custody custody = new ItemState.Custody(row.getString(15), row.getString(16), row.getString(17));
+        return new ItemEvent(
+                        id,
+                        row.getString(3),
+                        row.getInt(4),
+                        row.getInt(5),
+                        row.getString(6),
+                        row.getString(7),
+                        row.getString(8))
+                .of(row.getString(9), row.getString(10), row.getString(11))
+                .naming(row.getString(12))
+                .inPlaceOf(row.getString(13))
+                .found(new ItemState(
+                        row.getString(14), custody, row.getString(18), row.getString(19), row.getString(20)))
+                .at(
+                        new ItemEvent.Circumstances(
+                                row.getLong(21), row.getString(22), row.getString(23), row.getString(24)),
+                        row.getLong(25),
+                        row.getLong(26));
+    }
+}

@@ -1,0 +1,147 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.chain.entry.BatchItems;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/**
+ * The runs that one transaction works on. Each row is read once and changed in memory; queries see the changes after {@link #flush}. No other
+ * transaction may write the table meanwhile.
+ */
+public final class RunBuffer {
+    /** Spans with at most so many items between them are read as one, because a row costs less than a subquery. */
+    private static final int GAP_ITEMS_MAX = 16;
+
+    private static final class Batch {
+        private final Map<Integer, Run> stored = new HashMap<>();
+        private final NavigableMap<Integer, Run> present = new TreeMap<>();
+        private final NavigableMap<Integer, Integer> lastOfLoadedSpans = new TreeMap<>();
+        private final Set<Integer> changed = new TreeSet<>();
+
+        boolean has(Run.Span span) {
+            Map.Entry<Integer, Integer> loaded = lastOfLoadedSpans.floorEntry(span.first());
+            return loaded != null && loaded.getValue() >= span.last();
+        }
+
+        List<Run> overlapping(Run.Span span) {
+            Map.Entry<Integer, Run> before = present.floorEntry(span.first());
+            int from = before != null && before.getValue().last() >= span.first() ? before.getKey() : span.first();
+            return List.copyOf(present.subMap(from, true, span.last(), true).values());
+        }
+    }
+
+    private final Session session;
+    private final RunTable table;
+    private final Map<String, Batch> batches = new TreeMap<>();
+
+    public RunBuffer(Session session, RunTable table) {
+        this.session = session;
+        this.table = table;
+    }
+
+    /** Reads the runs of many items with few queries. Without it, each span is read when it is first used. */
+    public void preload(List<BatchItems> items) {
+        items.stream()
+                .collect(Collectors.groupingBy(
+                        BatchItems::batch,
+                        Collectors.flatMapping(some -> Run.Span.of(some).stream(), Collectors.toList())))
+                .forEach(this::preload);
+    }
+
+    /** @param spans in any order */
+    public void preload(String ref, List<Run.Span> spans) {
+        Batch batch = batch(ref);
+        List<Run.Span> hulls = hulls(spans.stream()
+                .map(RunBuffer::withNeighbours)
+                .filter(span -> !batch.has(span))
+                .toList());
+        for (Run run : table.read(session, ref, hulls)) {
+            if (batch.stored.putIfAbsent(run.first(), run) == null) {
+                batch.present.put(run.first(), run);
+            }
+        }
+        hulls.forEach(hull -> batch.lastOfLoadedSpans.merge(hull.first(), hull.last(), Math::max));
+    }
+
+    private static List<Run.Span> hulls(List<Run.Span> spans) {
+        List<Run.Span> hulls = new ArrayList<>();
+        for (Run.Span span :
+                spans.stream().sorted(Comparator.comparingInt(Run.Span::first)).toList()) {
+            if (!hulls.isEmpty() && span.first() - hulls.getLast().last() <= GAP_ITEMS_MAX) {
+                Run.Span hull = hulls.removeLast();
+                hulls.add(new Run.Span(hull.first(), Math.max(hull.last(), span.last())));
+            } else {
+                hulls.add(span);
+            }
+        }
+        return hulls;
+    }
+
+    /** A changed run may have to be merged with its neighbours. */
+    private static Run.Span withNeighbours(Run.Span span) {
+        return new Run.Span(Math.max(0, span.first() - 1), span.last() + 1);
+    }
+
+    /** The runs cut to the span, with {@link ItemState#UNTOLD} runs in the gaps. */
+    public List<Run> within(String ref, Run.Span span) {
+        return Run.within(loaded(ref, span).overlapping(span), span.first(), span.last());
+    }
+
+    public void change(String ref, Run.Span span, UnaryOperator<ItemState> change) {
+        Batch batch = loaded(ref, span);
+        List<Run> before = batch.overlapping(withNeighbours(span));
+        for (Run run : before) {
+            batch.present.remove(run.first());
+            batch.changed.add(run.first());
+        }
+        for (Run run : Run.change(before, List.of(span), change)) {
+            batch.present.put(run.first(), run);
+            batch.changed.add(run.first());
+        }
+    }
+
+    private Batch loaded(String ref, Run.Span span) {
+        Batch batch = batch(ref);
+        if (!batch.has(withNeighbours(span))) {
+            preload(ref, List.of(span));
+        }
+        return batch;
+    }
+
+    private Batch batch(String ref) {
+        return batches.computeIfAbsent(ref, unknown -> new Batch());
+    }
+
+    /** Writes the rows that differ from the stored ones. */
+    public void flush() {
+        batches.forEach(this::flush);
+    }
+
+    private void flush(String ref, Batch batch) {
+        List<Integer> gone = new ArrayList<>();
+        List<Run> different = new ArrayList<>();
+        for (int first : batch.changed) {
+            Run run = batch.present.get(first);
+            if (run == null) {
+                if (batch.stored.remove(first) != null) {
+                    gone.add(first);
+                }
+            } else if (!run.equals(batch.stored.put(first, run))) {
+                different.add(run);
+            }
+        }
+        batch.changed.clear();
+        table.delete(session, ref, gone);
+        table.store(session, ref, different);
+    }
+}

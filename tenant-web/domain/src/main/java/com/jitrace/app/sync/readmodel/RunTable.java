@@ -1,0 +1,146 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** A table of runs, with the parts of an item's state that it stores. */
+public enum RunTable {
+    /** In an organisation's database. */
+    READ_MODEL("rm_run", List.of("status", "custodian", "addressee", "place", "region", "unit", "lot")) {
+        @Override
+        List<String> values(ItemState state) {
+            return List.of(
+                    state.status(),
+                    state.custodian(),
+                    state.addressee(),
+                    state.place(),
+                    state.region(),
+                    state.unit(),
+                    state.lot());
+        }
+
+        @Override
+        ItemState state(ResultSet row) throws SQLException {
+            return new ItemState(
+                    row.getString(3),
+                    new ItemState.Custody(row.getString(4), row.getString(5), row.getString(6)),
+                    row.getString(7),
+                    row.getString(8),
+                    row.getString(9));
+        }
+    },
+    /** In the control database: who must hear of the next entry about an item, and in which unit it is. */
+    ROUTING("routed_run", List.of("custodian", "addressee", "unit")) {
+        @Override
+        List<String> values(ItemState state) {
+            return List.of(state.custodian(), state.addressee(), state.unit());
+        }
+
+        @Override
+        ItemState state(ResultSet row) throws SQLException {
+            return ItemState.UNTOLD
+                    .withCustodian(row.getString(3))
+                    .withAddressee(row.getString(4))
+                    .withUnit(row.getString(5));
+        }
+    };
+
+    /** A query with more subqueries would come near the server's limit of columns. */
+    private static final int SPANS_PER_QUERY_MAX = 500;
+
+    private final String table;
+    private final String columns;
+    private final String replacing;
+
+    RunTable(String table, List<String> state) {
+        this.table = table;
+        this.columns = "first_index, last_index, " + String.join(", ", state);
+        this.replacing = Stream.concat(Stream.of("last_index"), state.stream())
+                .map(column -> column + " = VALUES(" + column + ")")
+                .collect(Collectors.joining(", ", " ON DUPLICATE KEY UPDATE ", ""));
+    }
+
+    abstract List<String> values(ItemState state);
+
+    abstract ItemState state(ResultSet row) throws SQLException;
+
+    /**
+     * The runs of a batch that overlap some spans, ascending, and perhaps the run before each span. Runs never overlap, so the only earlier run that can
+     * reach a span is the last one that begins before it, and no other row is read.
+     *
+     * @param spans ascending and disjoint
+     */
+    List<Run> read(Session session, String ref, List<Run.Span> spans) {
+        List<Run> runs = new ArrayList<>();
+        for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
+            List<Run.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
+            List<?> starts = starts(session, ref, some);
+            List<Sql> ranges = IntStream.range(0, some.size())
+                    .mapToObj(i -> Sql.of(
+                            "first_index BETWEEN ? AND ?",
+                            starts.get(i),
+                            some.get(i).last()))
+                    .toList();
+            runs.addAll(Sql.of(
+                            "SELECT " + columns + " FROM " + table
+                                    + " FORCE INDEX (PRIMARY) WHERE ref = ? AND (?) ORDER BY first_index",
+                            ref,
+                            Sql.joined(" OR ", ranges))
+                    .list(session, row -> new Run(row.getInt(1), row.getInt(2), state(row))));
+        }
+        return runs;
+    }
+
+    /** For each span the first index of the last run that begins at or before it, as a number or as a subquery. */
+    private List<?> starts(Session session, String ref, List<Run.Span> spans) {
+        List<Sql> subqueries = spans.stream()
+                .map(span -> Sql.of(
+                        "COALESCE((SELECT MAX(b.first_index) FROM " + table
+                                + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
+                        ref,
+                        span.first()))
+                .toList();
+        if (spans.size() == 1) {
+            return subqueries;
+        }
+        return Sql.of("SELECT ?", Sql.joined(", ", subqueries))
+                .list(session, row -> {
+                    List<Integer> starts = new ArrayList<>();
+                    for (int column = 1; column <= spans.size(); column++) {
+                        starts.add(row.getInt(column));
+                    }
+                    return starts;
+                })
+                .getFirst();
+    }
+
+    /** Stores runs, each in place of the one that begins with the same item. */
+    void store(Session session, String ref, List<Run> runs) {
+        Sql.insert(
+                session,
+                "INSERT INTO " + table + " (ref, " + columns + ")",
+                runs.stream()
+                        .map(run -> Stream.<Object>concat(
+                                        Stream.of(ref, run.first(), run.last()), values(run.state()).stream())
+                                .toList())
+                        .toList(),
+                replacing);
+    }
+
+    void delete(Session session, String ref, List<Integer> firstIndices) {
+        for (int from = 0; from < firstIndices.size(); from += SPANS_PER_QUERY_MAX) {
+            Sql.of(
+                            "DELETE FROM " + table + " WHERE ref = ? AND first_index IN (?)",
+                            ref,
+                            firstIndices.subList(from, Math.min(firstIndices.size(), from + SPANS_PER_QUERY_MAX)))
+                    .execute(session);
+        }
+    }
+}

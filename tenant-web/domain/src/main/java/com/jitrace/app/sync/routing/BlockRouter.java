@@ -1,0 +1,122 @@
+package com.jitrace.app.sync.routing;
+
+import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Declaration;
+import com.jitrace.chain.entry.Evidence;
+import com.jitrace.chain.entry.Governed;
+import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.KeyVeto;
+import com.jitrace.chain.entry.Licence;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Party;
+import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.Recalling;
+import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Stock;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Stores whom each entry of one block concerns. Blocks must be routed in their order, in a transaction on the control database. */
+public final class BlockRouter {
+    private final Session control;
+    private final BlockPart block;
+    private final RoutedSubjects subjects;
+    private final RoutedGoods goods;
+
+    public BlockRouter(Session control, BlockPart block) {
+        this.control = control;
+        this.block = block;
+        this.subjects = new RoutedSubjects(control);
+        this.goods = new RoutedGoods(control, subjects, block);
+    }
+
+    public void route() {
+        Map<BlockAudience.Reader, BitSet> entries = new HashMap<>();
+        for (int number = 0; number < block.entries().size(); number++) {
+            for (BlockAudience.Reader reader : readers(block.entries().get(number))) {
+                entries.computeIfAbsent(reader, first -> new BitSet()).set(number);
+            }
+        }
+        goods.flush();
+        new BlockAudience(control).store(block.height(), entries);
+    }
+
+    private List<BlockAudience.Reader> readers(EntryPosition line) {
+        Stream<BlockAudience.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
+                .map(party -> new BlockAudience.Reader(party, false));
+        return line.statement() instanceof Recalling
+                ? Stream.concat(parties, Stream.of(new BlockAudience.Reader(line.author(), true)))
+                        .toList()
+                : parties.toList();
+    }
+
+    /** The parties beside the author that an entry concerns. */
+    private Set<String> others(EntryPosition line) {
+        return switch (line.statement()) {
+            case Governed governed -> ofGoverned(governed, line.author());
+            case Declaration declaration -> ofDeclaration(declaration, line.author());
+            case Movement movement -> goods.move(movement, line);
+            case Packing packing -> goods.pack(packing, line);
+            case Building building -> goods.build(building, line.author());
+            case Stock stock -> with(subjects.of(stock.lot()), stock.to().orElse(line.author()));
+            case Ownership ownership -> goods.own(line);
+            case Recalling recalling -> {
+                if (recalling.scope() instanceof Scope.OfUnit unit) {
+                    goods.step(unit.unit(), "", line);
+                }
+                yield Set.of();
+            }
+            case Evidence evidence -> Set.of();
+        };
+    }
+
+    private Set<String> ofGoverned(Governed governed, String author) {
+        if (governed instanceof Party party) {
+            return with(subjects.brandOf(party.party()), party.party());
+        } else if (governed instanceof Licence licence) {
+            subjects.add(licence.licence(), Set.of(author));
+            return Set.of(licence.brand());
+        }
+        return Set.of();
+    }
+
+    private Set<String> ofDeclaration(Declaration declaration, String author) {
+        return switch (declaration) {
+            case Lot lot -> {
+                subjects.add(lot.lot(), Set.of(author));
+                yield Set.of();
+            }
+            case Issue issue -> {
+                subjects.add(issue.batch(), Set.of(issue.brand()));
+                yield subjects.of(issue.licence());
+            }
+            case Authorise given -> {
+                Set<String> parties = with(subjects.brandOf(author), given.to());
+                subjects.add(given.auth(), with(parties, author));
+                given.parent().ifPresent(parent -> subjects.add(parent, Set.of(given.to())));
+                yield parties;
+            }
+            case Revoke revoke -> subjects.of(revoke.auth());
+            case Admit admit -> with(subjects.brandOf(admit.party()), admit.party());
+            case Product product -> Set.of();
+            case KeyVeto veto -> Set.of();
+        };
+    }
+
+    private static Set<String> with(Collection<String> parties, String another) {
+        return Stream.concat(parties.stream(), Stream.of(another)).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,45 @@
+package com.jitrace.app.sync.routing;
+
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.CertifiedBlock;
+import java.util.List;
+
+/** The place of one certified statement: its block, its batch and its index in the batch. */
+public record EntryPosition(long height, long time, CertifiedBlock.Batch batch, int place) {
+    public Statement statement() {
+        return batch.statements().get(place);
+    }
+
+    public String author() {
+        return batch.author();
+    }
+
+    public long leaf() {
+        return batch.firstIndex() + 1 + place;
+    }
+
+    /** Batch id, colon, index; a correction names the entry like this. */
+    public String entry() {
+        return batch.batchId() + ":" + place;
+    }
+
+    /** The items that a movement or an owner's entry names; none if it names a unit, and for all other entries. */
+    public List<BatchItems> looseItems() {
+        if (statement() instanceof Ownership ownership) {
+            return List.of(only(ownership.item()));
+        }
+        return statement() instanceof Movement movement && movement.goods() instanceof Goods.Loose loose
+                ? loose.items()
+                : List.of();
+    }
+
+    static BatchItems only(ItemName item) {
+        return new BatchItems(item.batch(), Ranges.of(item.index(), item.index()));
+    }
+}

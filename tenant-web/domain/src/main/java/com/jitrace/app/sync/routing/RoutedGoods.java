@@ -1,0 +1,191 @@
+package com.jitrace.app.sync.routing;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.Commission;
+import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.Destroy;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Movement;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Pack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.Ship;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Follows who has each item and what is packed into what, as far as that decides who must hear of an entry. It ignores corrections: the holder before
+ * the corrected entry is still named here, or no longer counts itself as the holder. A party that is named needlessly finds nothing that it may see.
+ */
+final class RoutedGoods {
+    private final Session control;
+    private final RoutedSubjects subjects;
+    private final RunBuffer runs;
+    private final List<List<Object>> unitSteps = new ArrayList<>();
+
+    RoutedGoods(Session control, RoutedSubjects subjects, BlockPart block) {
+        this.control = control;
+        this.subjects = subjects;
+        this.runs = new RunBuffer(control, RunTable.ROUTING);
+        runs.preload(block.entries().stream()
+                .flatMap(line -> line.looseItems().stream())
+                .toList());
+    }
+
+    /** Applies a movement; returns the brand and the parties that it concerns. */
+    Set<String> move(Movement movement, EntryPosition line) {
+        Set<String> parties = movement.goods() instanceof Goods.OfUnit unit
+                ? moveUnit(movement, unit.unit(), line)
+                : change(line.looseItems(), state -> after(movement, line.author(), state));
+        if (movement instanceof Ship ship) {
+            parties.add(ship.to());
+            ship.from().ifPresent(parties::add);
+        }
+        return parties;
+    }
+
+    private Set<String> moveUnit(Movement movement, String unit, EntryPosition line) {
+        runs.flush();
+        List<String> within = within(unit);
+        Set<String> brand = subjects.of(unit);
+        if (movement instanceof Ship ship
+                && !brand.contains(ship.to())
+                && !ship.from().orElse(line.author()).equals(ship.to())) {
+            PackingList.store(control, line.leaf(), within);
+        }
+        step(unit, movement instanceof Ship ship ? ship.to() : "", line);
+        List<BatchItems> contents = Sql.of(
+                        "SELECT ref, first_index, last_index FROM routed_run WHERE unit IN (?)", within)
+                .list(control, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+        Set<String> parties =
+                change(contents, state -> after(movement, line.author(), state).withUnit(state.unit()));
+        parties.addAll(brand);
+        return parties;
+    }
+
+    private List<String> within(String unit) {
+        List<String> all = new ArrayList<>();
+        List<String> level = List.of(unit);
+        while (!level.isEmpty()) {
+            all.addAll(level);
+            level = Sql.of("SELECT id FROM routed_unit WHERE inside IN (?)", level)
+                    .texts(control);
+        }
+        return all;
+    }
+
+    private static ItemState after(Movement movement, String author, ItemState state) {
+        return switch (movement) {
+            case Release release -> heldBy(author, state);
+            case Commission commission -> heldBy(author, state);
+            case Receive receive -> heldBy(author, state);
+            case Return back -> heldBy(author, state);
+            case Ship ship ->
+                state.withCustodian(ship.from().orElse(author))
+                        .withAddressee(ship.to())
+                        .withUnit("");
+            case Sell sell -> state.withUnit("");
+            case Cancel cancel -> state.withUnit("");
+            case Destroy destroy -> state.withUnit("");
+            case Observe observe -> state;
+            case AssignLot assignment -> state;
+            case Correct correct -> state;
+        };
+    }
+
+    private static ItemState heldBy(String party, ItemState state) {
+        return state.withCustodian(party).withAddressee("");
+    }
+
+    /** Applies a packing; returns the brand. Only the holder can pack, so it concerns nobody else. */
+    Set<String> pack(Packing packing, EntryPosition line) {
+        String around = packing instanceof Pack ? packing.unit() : "";
+        List<String> inner = packing.contents().units();
+        change(packing.contents().items(), state -> heldBy(line.author(), state).withUnit(around));
+        if (around.isEmpty()) {
+            Sql.of("DELETE FROM routed_unit WHERE id IN (?)", inner).execute(control);
+        } else {
+            Sql.insert(
+                    control,
+                    "INSERT INTO routed_unit (id, inside)",
+                    inner.stream().map(id -> List.of(id, around)).toList(),
+                    "");
+        }
+        step(packing.unit(), "", line);
+        inner.forEach(id -> step(id, "", line));
+        Set<String> brand = Stream.concat(
+                        packing.contents().items().stream().map(BatchItems::batch),
+                        inner.stream().limit(1))
+                .flatMap(subject -> subjects.of(subject).stream())
+                .collect(Collectors.toSet());
+        subjects.add(packing.unit(), brand);
+        return brand;
+    }
+
+    /** Applies an assembly or its opposite; returns the brands and holders of item and parts. */
+    Set<String> build(Building building, String author) {
+        Set<String> parties = change(List.of(EntryPosition.only(building.item())), UnaryOperator.identity());
+        parties.addAll(
+                change(building.parts().items(), state -> heldBy(author, state).withUnit("")));
+        building.parts().stock().forEach(some -> parties.addAll(subjects.of(some.lot())));
+        return parties;
+    }
+
+    /** Applies an owner's entry; returns the brand and the last holder. */
+    Set<String> own(EntryPosition line) {
+        return change(line.looseItems(), state -> state.withUnit(""));
+    }
+
+    /** Adds the entry to a unit's history. */
+    void step(String unit, String to, EntryPosition line) {
+        unitSteps.add(
+                List.of(unit, line.leaf(), line.statement().type(), line.author(), to, line.entry(), line.time()));
+    }
+
+    /** Returns the brands of the items, and their holders and addressees before the change. */
+    private Set<String> change(List<BatchItems> items, UnaryOperator<ItemState> change) {
+        Set<String> parties = new HashSet<>();
+        runs.preload(items);
+        for (BatchItems some : items) {
+            parties.addAll(subjects.of(some.batch()));
+            for (Run.Span span : Run.Span.of(some)) {
+                for (Run run : runs.within(some.batch(), span)) {
+                    parties.add(run.state().custodian());
+                    parties.add(run.state().addressee());
+                }
+                runs.change(some.batch(), span, change);
+            }
+        }
+        parties.remove("");
+        return parties;
+    }
+
+    void flush() {
+        runs.flush();
+        Sql.insert(
+                control,
+                "INSERT INTO routed_unit_step (unit, leaf_index, act, author, to_party, entry, block_time)",
+                unitSteps,
+                "");
+        unitSteps.clear();
+    }
+}

@@ -1,0 +1,42 @@
+package com.jitrace.app.sync.routing;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** The parties that hear of every entry about a batch, lot, unit, licence or authorisation; in one transaction on the control database. */
+final class RoutedSubjects {
+    private final Session control;
+    private final Map<String, Set<String>> known = new HashMap<>();
+
+    RoutedSubjects(Session control) {
+        this.control = control;
+    }
+
+    Set<String> of(String subject) {
+        return known.computeIfAbsent(
+                subject,
+                id -> Set.copyOf(Sql.of("SELECT party FROM routed_subject WHERE subject = ?", id)
+                        .texts(control)));
+    }
+
+    void add(String subject, Set<String> parties) {
+        known.remove(subject);
+        Sql.insert(
+                control,
+                "INSERT INTO routed_subject (subject, party)",
+                parties.stream().map(party -> List.of(subject, party)).toList(),
+                " ON DUPLICATE KEY UPDATE party = party");
+    }
+
+    /** The party of the brand for which a party of this platform acts; none for other parties. */
+    List<String> brandOf(String party) {
+        return Sql.of(
+                        "SELECT b.id FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id = ?",
+                        party)
+                .texts(control);
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.organisation.upkeep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** An organisation is looked at while it may have work, and then left alone. */
+class UpkeepTest {
+    private final TestApplication application = TestApplication.running();
+    private final Databases databases = application.the(Databases.class);
+    private final TestOrganisation brand = TestOrganisation.brand(application, "Looked after");
+
+    @Test
+    void anIdleOrganisationIsLeftAloneUntilItIsUsedAgain() {
+        assertThat(lookedAtAfter(Duration.ofMinutes(10))).contains(brand.id());
+        lookedAtAfter(Duration.ofMinutes(10));
+        lookedAtAfter(Duration.ofMinutes(10));
+        assertThat(lookedAtAfter(Duration.ofMinutes(10))).doesNotContain(brand.id());
+
+        databases.of(brand.id(), Sql.of("SELECT 1")::number);
+        assertThat(lookedAtAfter(OrganisationActivity.LOOK_EACH)).contains(brand.id());
+    }
+
+    @Test
+    void aReadModelThatWasLeftBehindFollowsWithoutANewBlock() {
+        long height = height();
+        application.the(Provisioning.class).emptyReadModel(brand.id());
+        assertThat(height()).isZero();
+
+        lookedAtAfter(OrganisationActivity.LOOK_EACH);
+        assertThat(height()).isEqualTo(height);
+    }
+
+    private long height() {
+        return databases
+                .of(brand.id(), application.the(ReadModel.class)::cursor)
+                .height();
+    }
+
+    private List<OrganisationId> lookedAtAfter(Duration time) {
+        application.clock().move(time);
+        List<OrganisationId> all = new ArrayList<>();
+        while (all.addAll(application.the(UpkeepLoop.class).round())) {
+            application.deliverEvents();
+        }
+        return all;
+    }
+}

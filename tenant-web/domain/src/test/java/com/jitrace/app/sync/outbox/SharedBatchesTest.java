@@ -1,0 +1,123 @@
+package com.jitrace.app.sync.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.Statement;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Sales of many requests share a signed batch, and each keeps its own fate. */
+@Tag("mysql")
+class SharedBatchesTest {
+    private final TestApplication application = TestApplication.running();
+    private final Databases databases = application.the(Databases.class);
+    private final Outbox outbox = application.the(Outbox.class);
+    private final TestChannel channel = TestChannel.of("Shared");
+    private final OrganisationId shop = channel.shop().id();
+
+    @BeforeEach
+    void theShopHasTenItems() {
+        channel.ship(channel.items(0, 9));
+        channel.receive(channel.items(0, 9));
+    }
+
+    @Test
+    void salesThatWaitTogetherAreEntriesOfOneBatch() {
+        List<Long> sales = List.of(sell(1), sell(3), sell(5));
+        application.settle();
+
+        List<EntryName> entries =
+                sales.stream().map(sale -> certified(sale).entry(0)).toList();
+        assertThat(entries)
+                .extracting(EntryName::batchId)
+                .containsOnly(entries.getFirst().batchId());
+        assertThat(entries).extracting(EntryName::place).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void aRefusedSaleTakesNoOtherWithIt() {
+        List<Long> sales = List.of(sell(1), sell(3), sell(50), sell(5), sell(51), sell(7));
+        application.settle();
+
+        assertThat(sales)
+                .map(sale -> outbox.find(shop, sale).orElseThrow().state().name())
+                .containsExactly("FINAL", "FINAL", "REFUSED", "FINAL", "REFUSED", "FINAL");
+        assertThat(outbox.find(shop, sales.get(2)).orElseThrow().detail()).startsWith("entry 0:");
+        assertThat(sold()).containsExactly(1, 3, 5, 7);
+    }
+
+    @Test
+    void aReturnDoesNotOvertakeItsSaleInABatchThatIsRefused() {
+        sell(1);
+        sell(50);
+        long back = decide(new Return(goods(1), details()));
+        application.settle();
+
+        assertThat(outbox.find(shop, back).orElseThrow().state()).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(sold()).isEmpty();
+    }
+
+    private long sell(int item) {
+        return decide(new Sell(goods(item), details()));
+    }
+
+    private Details details() {
+        String auth = databases
+                .of(shop, application.the(ReadModel.class)::authorisations)
+                .getFirst()
+                .id();
+        return Details.none().withAuth(auth).withPlace(Place.of("DE-HH"));
+    }
+
+    private Goods goods(int item) {
+        return Goods.items(channel.ref(), Ranges.of(item, item));
+    }
+
+    /** Past the use case, which would not let a wrong sale reach the chain. */
+    private long decide(Statement statement) {
+        String party = channel.shop().party(channel.brand());
+        return databases.of(shop, session -> {
+            OutboxRow row = new OutboxRow(
+                    party,
+                    statement.type(),
+                    List.of(statement),
+                    "",
+                    application.clock().millis());
+            session.persist(row);
+            return row.id();
+        });
+    }
+
+    private Outbox.Certified certified(long decision) {
+        return databases
+                .of(shop, session -> outbox.certified(session, decision))
+                .orElseThrow();
+    }
+
+    private List<Integer> sold() {
+        return databases
+                .of(
+                        channel.brand().id(),
+                        session -> application.the(ReadModel.class).runs(session, channel.ref()))
+                .stream()
+                .filter(run -> run.state().status().equals(ItemState.SOLD))
+                .map(Run::first)
+                .toList();
+    }
+}

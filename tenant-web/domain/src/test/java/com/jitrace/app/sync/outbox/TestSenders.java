@@ -1,0 +1,30 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.chain.gateway.ChainGateway;
+import java.security.SecureRandom;
+import java.time.Clock;
+
+/** Senders of a web node with a chain and a clock of the test's choice. */
+final class TestSenders {
+    private TestSenders() {}
+
+    static OutboxSender on(ChainGateway chain, Clock clock, WebNode node) {
+        TestApplication application = TestApplication.running();
+        Databases databases = application.the(Databases.class);
+        SigningBatches signing = new SigningBatches(application.the(Keyring.class), chain, clock, new SecureRandom());
+        SettlingBatches settling = new SettlingBatches(
+                databases, signing, application.the(Events.class), application.the(ReadModel.class), clock);
+        return new OutboxSender(
+                databases,
+                signing,
+                new SubmittingBatches(databases, chain, application.the(BatchDeliveries.class), settling),
+                node,
+                clock);
+    }
+}
