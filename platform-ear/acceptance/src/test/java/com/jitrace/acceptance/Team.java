@@ -73,20 +73,32 @@ public final class Team {
         return "jt" + id().substring(0, 24);
     }
 
-    /** Waits until this organisation has projected each block that the other one has: what is final there is not at once known here. */
+    /** Waits until this organisation has projected its part of each block that the other one has: what is final there is not at once known here. */
     public void catchUpWith(Team other) {
-        long height = other.projectedHeight();
+        long height = lastBlockOfOursUpTo(other.projectedHeight());
         assertThat(Deadline.await(PROJECTED_WITHIN, () -> projectedHeight() >= height))
                 .as("%s has projected block %d", name, height)
                 .isTrue();
     }
 
     private long projectedHeight() {
-        try (Connection connection = site.connect(database());
+        return number(database(), "SELECT height FROM rm_cursor");
+    }
+
+    /** A read model's cursor stays at the last block that concerns its organisation. */
+    private long lastBlockOfOursUpTo(long height) {
+        return number("jitracecontrol", """
+                SELECT COALESCE(MAX(a.height), 0) FROM block_audience a JOIN party p ON p.id = a.party
+                JOIN party ours ON ours.id = p.id OR a.for_partners = 1 AND ours.tenant_id = p.organisation_id
+                WHERE ours.organisation_id = '%s' AND a.height <= %d""".formatted(id(), height));
+    }
+
+    private long number(String database, String query) {
+        try (Connection connection = site.connect(database);
                 Statement statement = connection.createStatement();
-                ResultSet cursor = statement.executeQuery("SELECT height FROM rm_cursor")) {
-            assertThat(cursor.next()).isTrue();
-            return cursor.getLong(1);
+                ResultSet row = statement.executeQuery(query)) {
+            assertThat(row.next()).isTrue();
+            return row.getLong(1);
         } catch (SQLException e) {
             throw new IllegalStateException("the read model of " + name + " cannot be read", e);
         }

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.upkeep.UpkeepLoop;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.control.RequestContextController;
@@ -22,6 +23,8 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -191,6 +194,15 @@ public final class TestApplication {
             }
         }
         throw new IllegalStateException("still moving after " + ROUNDS_MAX + " rounds");
+    }
+
+    /** Runs the chores that are due, and returns the organisations that were looked at. */
+    public List<OrganisationId> upkeep() {
+        List<OrganisationId> all = new ArrayList<>();
+        while (all.addAll(the(UpkeepLoop.class).round())) {
+            deliverEvents();
+        }
+        return all;
     }
 
     /** Writes the counted checks and delivers the events that were published; true if there were any. */

@@ -114,6 +114,7 @@ class IdempotencyKeysTest {
         APPLICATION.clock().move(Duration.ofDays(6));
         assertThat(keys.open(request)).isInstanceOf(KeyState.Answered.class);
         APPLICATION.clock().move(Duration.ofDays(2));
+        APPLICATION.upkeep();
         begin(keys, request).close();
     }
 

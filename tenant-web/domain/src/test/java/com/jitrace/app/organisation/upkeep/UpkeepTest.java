@@ -11,7 +11,6 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +49,6 @@ class UpkeepTest {
 
     private List<OrganisationId> lookedAtAfter(Duration time) {
         application.clock().move(time);
-        List<OrganisationId> all = new ArrayList<>();
-        while (all.addAll(application.the(UpkeepLoop.class).round())) {
-            application.deliverEvents();
-        }
-        return all;
+        return application.upkeep();
     }
 }

@@ -162,10 +162,13 @@ class LivesOfGoodsIT {
     }
 
     private Set<String> modelStock(String party) {
-        return Stream.concat(
+        return Stream.of(
                         items(item -> item.isInStock() && item.holder.equals(party)).stream()
                                 .map(item -> "stock " + item),
-                        items(item -> item.addressee.equals(party)).stream().map(item -> "incoming " + item))
+                        items(item -> item.addressee.equals(party)).stream().map(item -> "incoming " + item),
+                        items(item -> item.isUnderWay() && item.holder.equals(party)).stream()
+                                .map(item -> "underWay " + item))
+                .flatMap(Function.identity())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -174,7 +177,7 @@ class LivesOfGoodsIT {
         Set<String> found = new TreeSet<>();
         for (String next = "stock"; !next.isEmpty(); ) {
             Reply page = Objects.requireNonNull(parties.get(party)).get(next).expect(200);
-            for (String list : List.of("stock", "incoming")) {
+            for (String list : List.of("stock", "incoming", "underWay")) {
                 page.rows(list).stream()
                         .filter(row -> !row.getString("batch").equals(cells.ref()))
                         .forEach(row -> IntStream.rangeClosed(row.getInt("first"), row.getInt("last"))
