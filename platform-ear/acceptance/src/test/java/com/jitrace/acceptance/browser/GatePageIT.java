@@ -105,7 +105,7 @@ class GatePageIT {
                     .containsText("in: on record", new LocatorAssertions.ContainsTextOptions().setTimeout(BACK_MILLIS));
             clerk.shown("gate-accept");
             GateDesk.wedge(page, codes.get(0));
-            GateDesk.answered(page, "REJECT", "is in already");
+            GateDesk.answered(page, "REJECT", "is already in stock");
             clerk.shown("gate-reject");
             page.keyboard().press("Tab");
             page.keyboard().press("Tab");
@@ -178,7 +178,7 @@ class GatePageIT {
         GateDesk.wedge(page, codes.get(2));
         GateDesk.answered(page, "ACCEPT", "Let in for now");
         GateDesk.wedge(page, codes.get(2));
-        GateDesk.answered(page, "REJECT", "is in already");
+        GateDesk.answered(page, "REJECT", "is already in stock");
         GateDesk.wedge(page, codes.get(3));
         GateDesk.answered(page, "ACCEPT", "Let in for now");
         GateDesk.wedge(page, NEVER_ISSUED);

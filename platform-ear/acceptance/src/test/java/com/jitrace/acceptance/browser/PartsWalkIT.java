@@ -239,7 +239,7 @@ class PartsWalkIT {
         refused(clerk, code(CANCELLED), "REJECT", "This code was cancelled, or the part was scrapped.", "cancelled");
         refused(clerk, code(UNREGISTERED), "REJECT", "This part was never registered", "no-supplier");
         refused(clerk, code(KEPT), "REJECT", "Nobody shipped this part to us.", "not-addressed");
-        refused(clerk, code(0), "REJECT", "A part with this code is in already.", "twice");
+        refused(clerk, code(0), "REJECT", "A part with this code is already in stock or built in.", "twice");
         refused(clerk, boxes.get(1)[2], "REJECT", "No gate expects this part number.", "wrong-part");
         maker.post("/api/v1/gates", "{\"name\":\"Dock 2\",\"region\":\"DE-BY\",\"products\":[\"" + gearbox + "\"]}");
         refused(clerk, boxes.get(1)[2], "REJECT", "This part number comes in at another gate.", "wrong-place");
@@ -285,7 +285,7 @@ class PartsWalkIT {
                             .sum())
                     .isEqualTo(BUILT_IN.size());
             assertThat(answers.locator("main").innerText())
-                    .doesNotContain("fell down", "is in already", "No gate expects");
+                    .doesNotContain("fell down", "is already in stock", "No gate expects");
         }
     }
 

@@ -45,7 +45,7 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
         Set<Reason> reasons = EnumSet.noneOf(Reason.class);
         switch (known.where()) {
             case ENDED -> reasons.add(Reason.CANCELLED);
-            case HERE -> reasons.add(Reason.ALREADY_RECEIVED);
+            case HERE, BUILT_IN -> reasons.add(Reason.ALREADY_RECEIVED);
             case ELSEWHERE -> reasons.add(Reason.NOT_ADDRESSED);
             case ARRIVING_IN_UNIT -> reasons.add(Reason.IN_UNIT);
             case ARRIVING -> {

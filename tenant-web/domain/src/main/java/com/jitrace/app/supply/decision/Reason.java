@@ -22,7 +22,7 @@ public enum Reason {
     WRONG_PLACE(Decision.REJECT, true),
     /** It was not shipped to this organisation. */
     NOT_ADDRESSED(Decision.REJECT, false),
-    /** A part with this code was received already. */
+    /** A part with this code is already in stock or built in. */
     ALREADY_RECEIVED(Decision.REJECT, false),
     /** It is in a unit, which the chain can receive only as a whole. */
     IN_UNIT(Decision.QUARANTINE, false),

@@ -44,10 +44,17 @@ public sealed interface ScanFacts {
         ARRIVING_IN_UNIT,
         /** This organisation holds it, or a gate has accepted it and the receipt is on its way to the chain. */
         HERE,
+        /** Built into another item, so a loose part with its code may be a copy. */
+        BUILT_IN,
         /** Another party holds or expects it, or it was never made. */
         ELSEWHERE,
         /** Cancelled or scrapped. */
-        ENDED
+        ENDED;
+
+        /** Whether the part is past the gate, so that earlier findings say nothing about the one that is scanned now. */
+        public boolean isPastTheGate() {
+            return this == HERE || this == BUILT_IN;
+        }
     }
 
     /** Reasons not to use the part. */

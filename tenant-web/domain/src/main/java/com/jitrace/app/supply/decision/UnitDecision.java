@@ -44,7 +44,7 @@ public record UnitDecision(GateDecision decision, List<PartUnit.FaultyRange> tro
         return switch (unit.where()) {
             case ARRIVING -> Optional.empty();
             case ARRIVING_IN_UNIT -> Optional.of(Reason.IN_UNIT);
-            case HERE -> Optional.of(Reason.ALREADY_RECEIVED);
+            case HERE, BUILT_IN -> Optional.of(Reason.ALREADY_RECEIVED);
             case ELSEWHERE -> Optional.of(Reason.NOT_ADDRESSED);
             case ENDED -> Optional.of(Reason.CANCELLED);
         };

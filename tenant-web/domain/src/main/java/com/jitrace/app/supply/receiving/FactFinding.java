@@ -95,6 +95,9 @@ class FactFinding {
         if (ENDED.contains(state.status())) {
             return ScanFacts.Whereabouts.ENDED;
         }
+        if (state.status().equals(ItemState.CONSUMED)) {
+            return ScanFacts.Whereabouts.BUILT_IN;
+        }
         if (self.isOwn(state.custodian()) && state.addressee().isEmpty()) {
             return ScanFacts.Whereabouts.HERE;
         }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 record KnownPart(PartItem item, String lot, String sender, String unit, ScanFacts.Known facts, PartStanding standing) {
     /** The facts with the lasting reasons; those say nothing about a part that is in. */
     ScanFacts.Known allFacts() {
-        return facts.where() == ScanFacts.Whereabouts.HERE ? facts : facts.with(standing.lasting());
+        return facts.where().isPastTheGate() ? facts : facts.with(standing.lasting());
     }
 
     GateDecision decision(Expectation expected) {

@@ -79,13 +79,13 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, bool
             case ARRIVING -> true;
             case ARRIVING_IN_UNIT -> demanded.isPresent();
             case ELSEWHERE -> !measured.isEmpty() && standing.state() != PartState.RETURNED;
-            case HERE, ENDED -> false;
+            case HERE, BUILT_IN, ENDED -> false;
         };
 
         return new Ruling(
                 decision,
                 changes ? List.of(part.becomes(decision.state(), decision.reasons())) : List.of(),
-                part.facts().where() == ScanFacts.Whereabouts.HERE ? measured : standing.findings(),
+                part.facts().where().isPastTheGate() ? measured : standing.findings(),
                 0);
     }
 

@@ -87,6 +87,13 @@ class AssembliesIT {
     }
 
     @Test
+    void theGateTakesTheCodeOfABuiltInPartForAPossibleCopy() {
+        buildThreeCars();
+        TestGate gate = TestGate.open(BRAND, wheels.product());
+        TestGate.assertDecision(gate.scan(wheels.code(5)), "REJECT", "ALREADY_RECEIVED");
+    }
+
+    @Test
     void aPartTakenOutIsInStockAgainAndItsTimeInsideIsKept() {
         buildThreeCars();
         MAKER.record("assemblies/removals", removal(1, 5));
