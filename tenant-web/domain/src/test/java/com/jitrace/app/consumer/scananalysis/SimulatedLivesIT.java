@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.jitrace.rules.TestSize;
@@ -29,6 +30,9 @@ class SimulatedLivesIT {
     private static final int LOTS = TestSize.of("lives.lots", 5_000, 200);
     private static final int LOT_ITEMS = 500;
     private static final int CHECKS_OF_A_COPY = 30;
+
+    /** The manual's figure for diversion to another province. */
+    private static final double FOUND_AT_LOW_RATE_PERCENT = 79;
 
     private final SplittableRandom random = new SplittableRandom(Long.getLong("lives.seed", 2027));
 
@@ -101,7 +105,12 @@ class SimulatedLivesIT {
         say(
                 "scanning %s, %d lots, a province as territory: half diverted %.1f %%, honest %.1f %%",
                 rates, LOTS, diverted, honest);
-        assertThat(diverted).isGreaterThanOrEqualTo(rates.name().equals("low") ? 50 : 99);
+        if (rates.name().equals("low")) {
+            double standardError = Math.sqrt(FOUND_AT_LOW_RATE_PERCENT * (100 - FOUND_AT_LOW_RATE_PERCENT) / LOTS);
+            assertThat(diverted).isCloseTo(FOUND_AT_LOW_RATE_PERCENT, within(3 * standardError));
+        } else {
+            assertThat(diverted).isGreaterThanOrEqualTo(99);
+        }
         assertThat(honest).isLessThanOrEqualTo(1);
     }
 
