@@ -8,6 +8,7 @@ import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Stores requests for recalls, and for their lifting, until a second administrator decides. */
@@ -30,6 +31,11 @@ class RecallRequests {
                 .with(Recalling.NOTICE, documents.storeDocument(session, notice.json()))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))
                 .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
+    }
+
+    /** The stored notice with this hash. */
+    Optional<RecallNotice> notice(Session session, String hash) {
+        return documents.document(session, hash).map(RecallNotice::of);
     }
 
     /** Returns the id of the request. */

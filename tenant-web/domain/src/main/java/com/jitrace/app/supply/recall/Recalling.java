@@ -158,7 +158,8 @@ public class Recalling {
      * @param id its index in the log
      * @param scope the goods for which it is in force, or was if it is lifted
      */
-    public record Published(long id, Scope scope, String subject, long at, boolean lifted) {}
+    public record Published(
+            long id, Scope scope, String subject, Optional<RecallNotice> notice, long at, boolean lifted) {}
 
     /** @param kind recall or recall.lift */
     public record Requested(String kind, String subject, String by, long at) {}
@@ -188,6 +189,7 @@ public class Recalling {
                 flags.getFirst().leafIndex(),
                 scope,
                 subjects.subject(session, scope),
+                requests.notice(session, flags.getFirst().doc()),
                 flags.getFirst().blockTime(),
                 inForce.isEmpty());
     }

@@ -48,6 +48,13 @@ public class RecallList {
         return all;
     }
 
+    /** What is wrong with the goods, in the user's language if the brand has translated it. */
+    public String reason(Recalling.Published recall) {
+        return recall.notice()
+                .map(notice -> notice.in(shell.text().language().tag()).reason())
+                .orElse("");
+    }
+
     public List<Recalling.Requested> waiting() {
         if (waiting == null) {
             waiting = recalling.waiting();
