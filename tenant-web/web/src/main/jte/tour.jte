@@ -22,7 +22,7 @@
 <main>
   <h1>${text.say("tour.title")}</h1>
   <p>${text.say("tour.lead")}</p>
-  @if(tour.isWaiting())<p class="step">${text.say("tour.waiting")}</p>@endif
+  @for(var why : tour.whyIncomplete().stream().toList())<p class="step">${text.say(why)}</p>@endfor
   <p id="failed" class="step" role="alert" hidden><a href="/console/">${text.say("tour.failed")}</a></p>
   <h2>${text.say("tour.stories")}</h2>
   <div class="stories">

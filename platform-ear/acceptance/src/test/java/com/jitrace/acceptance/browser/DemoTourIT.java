@@ -23,6 +23,12 @@ class DemoTourIT {
             assertThat(page.locator(".verdict.red")).isVisible();
 
             page.navigate(site.url() + "/demo");
+            page.getByTestId("story-recall").locator("button").click();
+            assertThat(page.getByTestId("recall-reason")).containsText("glass splinters");
+            page.getByTestId("to-progress").click();
+            assertThat(page.locator("main")).containsText("Nordlicht Handel");
+
+            page.navigate(site.url() + "/demo");
             page.getByTestId("story-copy").locator("button").click();
             page.waitForURL("**/console/alerts.xhtml");
 

@@ -26,6 +26,9 @@ class GuidePicturesIT {
     private static final int WIDTH = 1_100;
     private static final int HEIGHT = 760;
 
+    /** From this width on the ranking is beside the map, and the whole map is in view. */
+    private static final int MAP_WIDTH = 1_200;
+
     /** What a guide shows: the page of a role in the demo. */
     private record Shot(String picture, String role, String page) {}
 
@@ -74,7 +77,7 @@ class GuidePicturesIT {
                 Phone phone = new Phone(site, site.browser(), "en").withoutLooking()) {
             phone.page().navigate(site.item("MATCH"));
             String verdict = image(phone.page());
-            brand.page().setViewportSize(WIDTH, HEIGHT);
+            brand.page().setViewportSize(MAP_WIDTH, HEIGHT);
             brand.open("flows");
             Locator story = tour.page().getByTestId("story-owner");
             phone.open(story.locator("a").getAttribute("href"))

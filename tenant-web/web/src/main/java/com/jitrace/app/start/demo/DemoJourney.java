@@ -125,6 +125,9 @@ public class DemoJourney {
                 .findParty(cast.distributor(), cast.brand())
                 .orElseThrow()
                 .id();
+        Selection.Range delivered = new Selection.Range(ref, 0, 199);
+        Selection.Range deliveredAndRecalled = new Selection.Range(recalled, 40, RECALLED_CODES - 1);
+        Selection.Range onTheWay = new Selection.Range(ref, 840, 899);
         persons.as("brand-admin@demo", () -> {
             done.untilFinal(cast.brand(), authorising.authorise(distributor, scope()));
             move(
@@ -136,27 +139,29 @@ public class DemoJourney {
                     movements.record(
                             new ReleaseGoods(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
                     done);
-            move(
-                    cast.brand(),
-                    movements.record(new ShipGoods(new Selection.Range(ref, 0, 199), distributor, Optional.of(REIMS))),
-                    done);
+            for (Selection.Range goods : List.of(delivered, deliveredAndRecalled, onTheWay)) {
+                move(cast.brand(), movements.record(new ShipGoods(goods, distributor, Optional.of(REIMS))), done);
+            }
             if (cancelling.cancel(ref, CANCELLED_FROM, CODES - 1) instanceof CancellingCodes.Waiting waiting) {
                 done.untilFinal(cast.brand(), waiting.outboxId());
             }
             return true;
         });
-        done.untilFinal(cast.brand(), recall(recalled, persons));
         persons.as("distributor@demo", () -> {
-            move(
-                    cast.distributor(),
-                    movements.record(new ReceiveGoods(new Selection.Range(ref, 0, 199), Optional.of(HAMBURG))),
-                    done);
-            move(cast.distributor(), movements.record(new SellGoods(new Selection.Range(ref, 0, 9), HAMBURG)), done);
+            receiveAndSellTen(cast, delivered, done);
+            receiveAndSellTen(cast, deliveredAndRecalled, done);
             return true;
         });
+        done.untilFinal(cast.brand(), recall(recalled, persons));
         List<String[]> codes = exports.lines(ref, persons, done);
         month.live(cast.brand(), codes.stream().map(row -> row[2]).toList(), done);
         list(demo, codes, exports.lines(recalled, persons, done));
+    }
+
+    private void receiveAndSellTen(Cast cast, Selection.Range goods, ChainWait done) {
+        move(cast.distributor(), movements.record(new ReceiveGoods(goods, Optional.of(HAMBURG))), done);
+        Selection.Range sold = new Selection.Range(goods.ref(), goods.first(), goods.first() + 9);
+        move(cast.distributor(), movements.record(new SellGoods(sold, HAMBURG)), done);
     }
 
     /** Requests a recall as one administrator and approves it as another; returns the row of the outbox. */

@@ -89,7 +89,7 @@ public class DemoSeeding {
                         organisations.named(DISTRIBUTOR).orElseThrow().id());
                 parts.make(demo, cast, accounts::as, new Waiting());
                 demo.write();
-                LOG.log(Level.INFO, "so are its parts");
+                LOG.log(Level.INFO, "demo suppliers and parts are ready");
             }
             if (lacksPacks) {
                 packs.make(

@@ -51,9 +51,6 @@ public class DemoServlet extends HttpServlet {
                 Optional.ofNullable(request.getParameter("lang")),
                 Optional.ofNullable(request.getHeader("Accept-Language")));
         templates.answer(
-                "tour.jte",
-                Map.of("text", Texts.in(language), "tour", new DemoTour(new DemoFile(place.file(), ""))),
-                request,
-                response);
+                "tour.jte", Map.of("text", Texts.in(language), "tour", new DemoTour(place)), request, response);
     }
 }

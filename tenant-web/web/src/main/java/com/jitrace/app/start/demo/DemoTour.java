@@ -22,13 +22,19 @@ public final class DemoTour {
     public record Sample(String state, String page, String picture) {}
 
     private final DemoFile demo;
+    private final DemoPlace place;
 
-    DemoTour(DemoFile demo) {
-        this.demo = demo;
+    DemoTour(DemoPlace place) {
+        this.demo = new DemoFile(place.file(), "");
+        this.place = place;
     }
 
-    public boolean isWaiting() {
-        return everyStory().anyMatch(Optional::isEmpty);
+    /** The key of the text that says why stories are missing; empty if all are there. */
+    public Optional<String> whyIncomplete() {
+        if (everyStory().allMatch(Optional::isPresent)) {
+            return Optional.empty();
+        }
+        return Optional.of(demo.items.isEmpty() || place.parts() ? "tour.waiting" : "tour.without-parts");
     }
 
     public List<Story> stories() {
