@@ -71,7 +71,10 @@ public final class Launcher {
         say("");
         say("  " + platform.publicUrl() + "/           public pages");
         say("  " + platform.publicUrl() + "/console/   sign in");
-        platform.links().ifPresent(file -> say("  operators who have not come in yet find their links in " + file));
+        if (platform.showsDemo()) {
+            say("  " + platform.publicUrl() + "/demo       a tour of the demo: start here");
+        }
+        platform.links().ifPresent(file -> say("  operators who have not signed in yet find their links in " + file));
         say("");
         say("Ctrl-C stops it; everything is kept in " + platform.home());
     }

@@ -85,7 +85,7 @@ public final class Secrets {
         }
     }
 
-    /** Where the key before this one is kept until a start has encrypted everything anew. */
+    /** Where the key before this one is kept until a start has re-encrypted everything. */
     public static Path previousOf(Path key) {
         return Path.of(key + ".previous");
     }

@@ -26,23 +26,23 @@ public final class Child {
     private final Identity identity;
     private final Process process;
     private final Path log;
-    private final Duration patience;
+    private final Duration stopTimeout;
 
-    private Child(Identity identity, Process process, Path log, Duration patience) {
+    private Child(Identity identity, Process process, Path log, Duration stopTimeout) {
         this.identity = identity;
         this.process = process;
         this.log = log;
-        this.patience = patience;
+        this.stopTimeout = stopTimeout;
     }
 
     /**
      * The description of a process to start.
      *
      * @param environment the complete environment; the child inherits nothing from the launcher
-     * @param patience how long the process may take to stop before it is killed
+     * @param stopTimeout how long the process may take to stop before it is killed
      */
     public record Order(
-            String name, List<String> command, Map<String, String> environment, Path log, Duration patience) {}
+            String name, List<String> command, Map<String, String> environment, Path log, Duration stopTimeout) {}
 
     public static Child start(Order order) {
         List<String> command = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class Child {
             process.getOutputStream().close();
             Identity identity = Identity.of(order.name(), process.pid())
                     .orElseThrow(() -> new CannotStart(order.name() + " ended at once: see " + order.log()));
-            return new Child(identity, process, order.log(), order.patience());
+            return new Child(identity, process, order.log(), order.stopTimeout());
         } catch (IOException e) {
             throw new CannotStart(order.name() + " could not be started: " + e.getMessage(), e);
         }
@@ -97,7 +97,7 @@ public final class Child {
     /** Waits for a process that ends by itself. Returns its exit code, or empty if it took too long and was killed. */
     public OptionalInt end() {
         try {
-            if (process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (process.waitFor(stopTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 return OptionalInt.of(process.exitValue());
             }
         } catch (InterruptedException e) {
@@ -111,7 +111,7 @@ public final class Child {
     public void stop() {
         process.destroy();
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(stopTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {

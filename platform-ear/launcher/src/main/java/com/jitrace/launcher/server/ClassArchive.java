@@ -112,7 +112,10 @@ final class ClassArchive {
             });
             return Optional.of(making);
         } catch (IOException | CannotStart e) {
-            LOG.log(Level.WARNING, "starts stay slower, the archive of the server's classes was not made: {0}", e);
+            LOG.log(
+                    Level.WARNING,
+                    "could not create the class-data archive, so later starts will not be faster: {0}",
+                    e);
             return Optional.empty();
         }
     }
@@ -155,7 +158,7 @@ final class ClassArchive {
             }
             DataFolder.delete(making);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "starts stay slower, the archive of the server's classes was not kept: {0}", e);
+            LOG.log(Level.WARNING, "could not save the class-data archive, so later starts will not be faster: {0}", e);
         }
     }
 }

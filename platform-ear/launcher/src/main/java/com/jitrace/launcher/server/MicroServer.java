@@ -108,9 +108,9 @@ public final class MicroServer implements AutoCloseable {
                 classPath.get(0),
                 process,
                 new Readiness(order.web().localUrl()));
-        Patience patience = new Patience(say);
+        StartTimeout timeout = new StartTimeout(say);
         try {
-            Optional<String> failure = server.awaitDeployment(copy, patience);
+            Optional<String> failure = server.awaitDeployment(copy, timeout);
             if (failure.isPresent()) {
                 String log = process.logTail();
                 refused(log).ifPresent(sentence -> {
@@ -119,7 +119,7 @@ public final class MicroServer implements AutoCloseable {
                 server.close();
                 return new NotDeployed(failure.get(), log);
             }
-            server.awaitReadiness(patience);
+            server.awaitReadiness(timeout);
             server.maker = archive.makeInTheBackground();
             return new Ready(server);
         } catch (RuntimeException e) {
@@ -209,8 +209,8 @@ public final class MicroServer implements AutoCloseable {
     }
 
     /** Empty if the application is deployed; otherwise the reason why it is not. */
-    private Optional<String> awaitDeployment(WorkCopy copy, Patience patience) {
-        patience.await(
+    private Optional<String> awaitDeployment(WorkCopy copy, StartTimeout timeout) {
+        timeout.await(
                 BOOTS_WITHIN,
                 process::logTail,
                 () -> !process.alive() || bootFinished() || readiness.deployed(copy.proof()));
@@ -239,8 +239,8 @@ public final class MicroServer implements AutoCloseable {
         return NOTHING_DEPLOYED.matcher(process.logTail()).find();
     }
 
-    private void awaitReadiness(Patience patience) {
-        boolean ready = patience.await(
+    private void awaitReadiness(StartTimeout timeout) {
+        boolean ready = timeout.await(
                 READY_WITHIN,
                 () -> health().orElse(""),
                 () -> !process.alive()

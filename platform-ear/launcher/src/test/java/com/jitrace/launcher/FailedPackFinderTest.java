@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SuspectsTest {
+class FailedPackFinderTest {
     @Test
     void aShippedPackIsSuspectedOnlyIfTheLogNamesIt(@TempDir Path folder) throws IOException {
         Path food = PackJar.of("food", "2")
@@ -20,8 +20,10 @@ class SuspectsTest {
         Accepted shipped = new Accepted(food, "", "food", Trust.SHIPPED);
         Accepted own = new Accepted(PackJar.of("tea", "2").write(folder.resolve("tea.jar")), "", "tea", Trust.SIGNED);
 
-        assertThat(Suspects.among(List.of(shipped, own), "at p.Food.register")).containsExactly(shipped);
-        assertThat(Suspects.among(List.of(shipped, own), "not deployed")).containsExactly(own);
-        assertThat(Suspects.among(List.of(shipped), "not deployed")).isEmpty();
+        assertThat(FailedPackFinder.among(List.of(shipped, own), "at p.Food.register"))
+                .containsExactly(shipped);
+        assertThat(FailedPackFinder.among(List.of(shipped, own), "not deployed"))
+                .containsExactly(own);
+        assertThat(FailedPackFinder.among(List.of(shipped), "not deployed")).isEmpty();
     }
 }

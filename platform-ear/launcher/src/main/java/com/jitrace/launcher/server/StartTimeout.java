@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Waits for a starting server. Fetching a long chain takes any time, so the limit begins anew with each progress that the server reports. */
-final class Patience {
+/** Waits for a starting server. Fetching a long chain can take very long, so the timeout restarts whenever the server reports progress. */
+final class StartTimeout {
     private static final Pattern PROGRESS = Pattern.compile(
             "(?:catching up: block|(?:finishing the restore|replacing the key): organisation) (\\d+) of \\d+");
     private static final Duration LOOKS_EVERY = Duration.ofSeconds(5);
@@ -19,11 +19,11 @@ final class Patience {
     private final Duration looksEvery;
     private String block = "";
 
-    Patience(Consumer<String> say) {
+    StartTimeout(Consumer<String> say) {
         this(say, LOOKS_EVERY);
     }
 
-    Patience(Consumer<String> say, Duration looksEvery) {
+    StartTimeout(Consumer<String> say, Duration looksEvery) {
         this.say = say;
         this.looksEvery = looksEvery;
     }

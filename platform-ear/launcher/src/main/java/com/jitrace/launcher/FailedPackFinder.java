@@ -9,8 +9,8 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 
 /** Finds the packs that may have caused a failed deployment. */
-final class Suspects {
-    private Suspects() {}
+final class FailedPackFinder {
+    private FailedPackFinder() {}
 
     /** Those whose classes the log mentions, or else all of the plugin folder. */
     static Set<Accepted> among(List<Accepted> packs, String log) {

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
+class StartTimeoutTest {
     private final List<String> said = new ArrayList<>();
-    private final Patience patience = new Patience(said::add, Duration.ZERO);
+    private final StartTimeout timeout = new StartTimeout(said::add, Duration.ZERO);
     private int looks;
 
     @Test
     void aStartGoesOnBeyondItsLimitWhileBlocksComeAndSaysSo() {
-        assertThat(patience.await(
+        assertThat(timeout.await(
                         Duration.ZERO,
                         () -> "catching up: block 0 of 9\n[INFO] catching up: block " + ++looks + " of 9]]",
                         () -> looks == 2))
@@ -24,7 +24,7 @@ class PatienceTest {
 
     @Test
     void itEndsWhenOnlyTheOthersAdvance() {
-        assertThat(patience.await(Duration.ZERO, () -> "catching up: block 3 of 10" + ++looks, () -> looks == 5))
+        assertThat(timeout.await(Duration.ZERO, () -> "catching up: block 3 of 10" + ++looks, () -> looks == 5))
                 .isFalse();
         assertThat(said).containsExactly("catching up: block 3 of 101");
     }
