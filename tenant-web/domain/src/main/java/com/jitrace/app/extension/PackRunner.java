@@ -140,7 +140,10 @@ public class PackRunner {
             cause = why;
             if (failedAt - loggedAt >= LOGGED_EVERY.toMillis()) {
                 loggedAt = failedAt;
-                LOG.log(Level.WARNING, "the pack " + pack + " fails in " + method + ", whose part is left out", thrown);
+                LOG.log(
+                        Level.WARNING,
+                        "the pack " + pack + " failed in " + method + "; continuing without its result",
+                        thrown);
             }
         }
 

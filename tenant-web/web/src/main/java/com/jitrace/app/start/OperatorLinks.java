@@ -53,9 +53,7 @@ public class OperatorLinks {
             asked.stream()
                     .filter(login -> !forgotten.containsKey(login))
                     .forEach(login -> LOG.log(
-                            Level.WARNING,
-                            "no operator who may sign in has the name {0}, written in {1}",
-                            new Object[] {login, file}));
+                            Level.WARNING, "{1} names {0}, who is not an active operator", new Object[] {login, file}));
             List<String> lines = Stream.concat(lines(joining, JOIN), lines(forgotten, PASSWORD))
                     .toList();
             if (lines.isEmpty()) {
@@ -63,7 +61,7 @@ public class OperatorLinks {
                 return;
             }
             replace(file, lines);
-            LOG.log(Level.INFO, "operators who need a link to come in find it in {0}", file);
+            LOG.log(Level.INFO, "sign-in links for operators were written to {0}", file);
         } catch (IOException e) {
             throw new UncheckedIOException("the operators' links cannot be written: " + file, e);
         }

@@ -40,7 +40,10 @@ class PreparingDatabases {
         provisioning.provisionControl();
         // made here, because its default is in the control database and a use case could ask for it inside a
         // transaction
-        LOG.log(Level.INFO, "the chain has rules {0}", rules.get().version());
+        LOG.log(
+                Level.INFO,
+                "the chain uses version {0} of the rules",
+                rules.get().version());
         chainOfDatabases.check();
         organisations.beginMigrations();
         catchUp();

@@ -40,7 +40,7 @@ class PreparingNode {
         // This first call makes the server start the chain before ApplicationStart. It ends them in reverse order, so
         // the threads have ended when the chain closes. @DependsOn cannot say so: the chain's bean is in this module
         // on Payara Micro and in another one in the EAR, and a name that does not fit ends the deployment.
-        LOG.log(Level.INFO, "the chain stands at height {0}", chain.head().height());
+        LOG.log(Level.INFO, "the chain is at height {0}", chain.head().height());
         settings.monitoring().ifPresent(this::openMonitoring);
         databases.prepare();
         commands.finish();
@@ -48,7 +48,7 @@ class PreparingNode {
 
     private void openMonitoring(InetSocketAddress address) {
         try {
-            LOG.log(Level.INFO, "monitors are answered at {0}:{1}", new Object[] {
+            LOG.log(Level.INFO, "health checks and metrics are served at {0}:{1}", new Object[] {
                 address.getHostString(), String.valueOf(monitoring.open(address))
             });
         } catch (IOException e) {

@@ -6,7 +6,7 @@ public enum AlertKind {
     COPY(false),
     /** The same for a sold item: a copy, or a refilled package. */
     CHECKS_AFTER_SALE(false),
-    /** The taps of an item's NFC tag speak for a copy. */
+    /** The taps of an item's NFC tag suggest a copy. */
     TAG(false),
     /** Items of a partner's lot are checked outside its territory. */
     DIVERSION(false),

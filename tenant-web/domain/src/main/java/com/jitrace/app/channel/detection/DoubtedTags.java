@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Raises an alert for each item whose NFC taps speak for a copy, and keeps its figures current. */
+/** Raises an alert for each item whose NFC taps suggest a copy, and keeps its figures current. */
 @ApplicationScoped
 class DoubtedTags implements Subscriber {
     private static final int MEDIUM_FROM_REUSES = 3;

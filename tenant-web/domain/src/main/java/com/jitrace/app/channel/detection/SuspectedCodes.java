@@ -84,7 +84,7 @@ class SuspectedCodes implements Subscriber {
                 .texts(session);
         return Optional.of(new AlertFinding(
                 sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
-                // after a mark the score begins anew, and so does the alert
+                // after a mark the score restarts, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
                 strength(history.score(), checks, places),
                 names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** Counts typed hidden codes that speak for a copied label. It answers nothing, so the person who types learns nothing from it. */
+/** Counts typed hidden codes that suggest a copied label. It answers nothing, so the person who types learns nothing from it. */
 @ApplicationScoped
 public class CountingHiddenCodes {
     private final ClaimingItems claiming;

@@ -32,7 +32,7 @@ class LeftBrands {
         return lastEnd > 0 && lastEnd < clock.millis();
     }
 
-    /** Licences stand in each brand's own database; this note spares the operators' pages a look into all of them. */
+    /** Licences are stored in each brand's database; with this copy the operators' pages need not open them all. */
     void noteCase(OwnableItem item) {
         if (hasNoLicence(item)) {
             databases.control(session -> {

@@ -27,7 +27,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
         return new ItemName(issued.ref(), issued.index());
     }
 
-    /** The name as it stands in tables and signed texts. */
+    /** The name as it appears in tables and signed texts. */
     public String id() {
         return name().toString();
     }

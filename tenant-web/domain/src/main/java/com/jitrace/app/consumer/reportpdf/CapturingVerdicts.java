@@ -66,7 +66,10 @@ public class CapturingVerdicts {
         try {
             return proving.prove(answer);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "an answer to a report is kept without its proof", e);
+            LOG.log(
+                    Level.WARNING,
+                    "could not read the proof; the verdict is stored with the consumer's report without it",
+                    e);
             return Optional.empty();
         }
     }
@@ -76,7 +79,7 @@ public class CapturingVerdicts {
         try {
             return proving.succession();
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "an answer to a report is kept without the changes of validators", e);
+            LOG.log(Level.WARNING, "could not read the validator history; the report's proof is stored without it", e);
             return CanonicalJson.EMPTY.canonical();
         }
     }

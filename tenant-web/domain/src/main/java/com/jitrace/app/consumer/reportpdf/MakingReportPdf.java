@@ -71,7 +71,7 @@ public class MakingReportPdf {
             byte[] pdf = new ReportPdf(file, wanted, proving.chainId()).draw(clock);
             return new Made(pdf, "jitrace-" + file.report().reference() + ".pdf");
         } catch (TooSlow slow) {
-            LOG.log(Level.WARNING, "a paper was given up", slow);
+            LOG.log(Level.WARNING, "rendering a report PDF timed out", slow);
             return new Busy();
         }
     }

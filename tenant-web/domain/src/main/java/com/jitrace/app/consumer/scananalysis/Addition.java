@@ -8,7 +8,7 @@ public sealed interface Addition {
     /** A check that was counted without a region has got one. */
     record Placed(String region) implements Addition {}
 
-    /** A hidden code was typed that speaks for a copy. */
+    /** A hidden code was typed that suggests a copy. */
     enum HiddenCode implements Addition {
         /** It is right, but the item has an owner. */
         SECOND_CLAIM,

@@ -7,7 +7,7 @@ public enum CodeMark {
     COPIED,
     /** The code is on a photo, a sample or a display piece, so its checks prove nothing. */
     SHOWN_IN_PUBLIC,
-    /** The checks so far have an honest cause. The score begins anew. */
+    /** The checks so far have an honest cause. The score restarts. */
     EXPLAINED;
 
     /** Whether further checks can tell the brand anything new. */

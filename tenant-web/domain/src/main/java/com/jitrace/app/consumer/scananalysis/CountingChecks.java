@@ -55,7 +55,7 @@ public class CountingChecks implements BackgroundWorker {
         }
     }
 
-    /** Counts a typed hidden code that speaks for a copy, once a day for each device. */
+    /** Counts a typed hidden code that suggests a copy, once a day for each device. */
     public void count(CheckedItem item, Visit visit, Addition.HiddenCode typed) {
         long day = today();
         if (visit.person()
@@ -66,7 +66,10 @@ public class CountingChecks implements BackgroundWorker {
 
     private void offer(CheckedItem item, long day, Addition addition, Visit visit) {
         if (!queue.offer(new Check(item, day, addition, known(visit.guessedRegion())))) {
-            LOG.log(Level.WARNING, "a check is not counted: {0} wait already", QUEUE_MAX);
+            LOG.log(
+                    Level.WARNING,
+                    "a code check was answered but not counted: the write queue is full ({0} checks)",
+                    QUEUE_MAX);
         }
     }
 

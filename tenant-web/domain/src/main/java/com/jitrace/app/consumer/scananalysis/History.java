@@ -56,7 +56,7 @@ public record History(
                 markedAt);
     }
 
-    /** Any mark but COPIED lifts a warning, so the score begins anew. */
+    /** Any mark but COPIED lifts a warning, so the score restarts. */
     History marked(CodeMark newMark, long now) {
         return new History(
                 checks, regions, firstMonth, sinceSale, newMark == CodeMark.COPIED ? score : Score.ZERO, newMark, now);

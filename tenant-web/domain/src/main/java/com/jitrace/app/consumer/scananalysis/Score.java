@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How much a code's checks speak for copies: a running sum of points that forgets half in five weeks, so it splits exactly into its causes.
+ * How strongly a code's checks suggest copies: a running sum of points that forgets half in five weeks, so it splits exactly into its causes.
  * docs/alerts.md has the model and what it finds.
  *
  * @param points by cause, as of the day

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.function.Consumer;
 import org.hibernate.Session;
 
-/** Scores a brand's stored days of checks anew under other thresholds, item by item, in the caller's transaction. */
+/** Scores a brand's stored days of checks again under other thresholds, item by item, in the caller's transaction. */
 public record ScoreReplay(Session session, Thresholds thresholds) {
     /** The highest that an item's checks have reached. */
     public record Peak(String ref, int index, int checks, double points, Level level) {

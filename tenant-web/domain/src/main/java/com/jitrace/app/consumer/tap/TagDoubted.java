@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.tap;
 import com.jitrace.app.organisation.event.DomainEvent;
 
 /**
- * The taps of an item's tag speak for a copy.
+ * The taps of an item's tag suggest a copy.
  *
  * @param counter the highest that was seen
  * @param chips how many have signed with the item's keys

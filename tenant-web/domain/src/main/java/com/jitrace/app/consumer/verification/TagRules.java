@@ -41,7 +41,7 @@ final class TagRules {
                 .findFirst();
     }
 
-    /** The first screen when the tag speaks for a copy. */
+    /** The first screen when the tag suggests a copy. */
     static Optional<Variant> warning(Verdict verdict) {
         return reasonOf(verdict)
                 .filter(reason -> reason.answer() == Verdict.Answer.DIFFERS)

@@ -46,7 +46,7 @@ final class PushRound {
             }
         }
         if (!lastFaults.isEmpty()) {
-            LOG.warning("push services did not take all messages: " + lastFaults);
+            LOG.warning("push services did not accept all messages to owners: " + lastFaults);
         }
         return IntStream.range(0, requests.size()).mapToObj(outcomes::get).toList();
     }

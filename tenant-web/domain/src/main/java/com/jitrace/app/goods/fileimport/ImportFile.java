@@ -69,7 +69,7 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
             return names.contains(name) || synonyms.contains(name);
         }
 
-        /** An order or despatch number; it never decides whether a file is taken, and may stand in a title above the header. */
+        /** An order or despatch number; it never decides whether a file is taken, and may appear in a title above the header. */
         public boolean isNumber() {
             return this == ORDER || this == DESPATCH;
         }

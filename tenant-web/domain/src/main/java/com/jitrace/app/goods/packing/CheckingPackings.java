@@ -132,7 +132,7 @@ class CheckingPackings {
                         .toList());
     }
 
-    /** What speaks against packing one item, before its case has a number. */
+    /** Why one item cannot be packed, before its case has a number. */
     Optional<Refusal> ofItem(IssuedItem item, String lot, Optional<PlaceInput> where) {
         Selection one = new Selection.Range(item.ref(), item.index(), item.index());
         Map<Integer, Refusal> refusals = new HashMap<>();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where one person stands in packing by scans: items → the case's label → more cases → the pallet's label.
+ * One person's progress in packing by scans: items → the case's label → more cases → the pallet's label.
  *
  * @param items in the open case; nothing is recorded of them yet
  * @param cases closed, and waiting on the open pallet

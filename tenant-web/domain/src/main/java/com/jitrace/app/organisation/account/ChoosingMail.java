@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Lets each signed-in person choose the own address, and what is sent to it how often. */
+/** Lets each signed-in person choose their address, and what is sent to it how often. */
 @ApplicationScoped
 public class ChoosingMail {
     private static final Duration LINK_VALID = Duration.ofDays(3);
@@ -104,7 +104,7 @@ public class ChoosingMail {
         });
     }
 
-    /** Letters that have not arrived: the own ones; for administrators those of the organisation, for leading operators those to applicants too. */
+    /** Undelivered e-mails: the user's own; for administrators those of the organisation, for leading operators those to applicants too. */
     public List<QueuedMail> undelivered() {
         SignedIn who = user.required();
         Mailbox own = own();

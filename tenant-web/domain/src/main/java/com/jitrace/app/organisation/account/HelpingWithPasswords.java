@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
- * Creates links with which users who lost their password can choose a new one. An administrator creates them for users of the own organisation, an
+ * Creates links with which users who lost their password can choose a new one. An administrator creates them for users of their organisation, an
  * operator for the only administrator of an organisation. There are none for operators, because one person could then sign with two accounts.
  */
 @ApplicationScoped
@@ -59,7 +59,7 @@ public class HelpingWithPasswords {
         this.user = user;
     }
 
-    /** Creates a link for a user of the own organisation. */
+    /** Creates a link for a user of the caller's organisation. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     public Help helpColleague(String accountId) {
         if (!leads()) {

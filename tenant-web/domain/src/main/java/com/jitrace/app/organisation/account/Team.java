@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.hibernate.Session;
 
-/** Lets an organisation's administrator invite users, change their roles and disable them, within the own organisation. */
+/** Lets an organisation's administrator invite users, change their roles and disable them, within the caller's organisation. */
 @ApplicationScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class Team {
@@ -88,7 +88,7 @@ public class Team {
         return invitations.pending(user.required().organisation());
     }
 
-    /** Invites a person into the own organisation. */
+    /** Invites a person into the caller's organisation. */
     public Change invite(String login, String name, Set<Role> roles) {
         return invite(login, name, roles, Optional.empty());
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "approval_request")
 public class ApprovalRequest {
-    /** Optional field of a content: what speaks against the request. */
+    /** Optional field of a content: objections to the request. */
     public static final String WRONG = "wrong";
 
     public enum State {

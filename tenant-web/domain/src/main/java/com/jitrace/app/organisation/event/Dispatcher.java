@@ -43,10 +43,7 @@ public class Dispatcher {
             try {
                 deliver(organisation);
             } catch (RuntimeException e) {
-                LOG.log(
-                        Level.WARNING,
-                        "the events of " + organisation + " could not be delivered; they are tried again",
-                        e);
+                LOG.log(Level.WARNING, "the events of " + organisation + " could not be delivered; will retry", e);
             } finally {
                 subscribers.due().over(organisation);
             }
@@ -99,7 +96,7 @@ public class Dispatcher {
         } catch (RuntimeException e) {
             LOG.log(
                     Level.WARNING,
-                    "%s failed at event %d of %s, attempt %d; it is tried again"
+                    "%s failed at event %d of %s, attempt %d; will retry"
                             .formatted(subscriber.name(), due.event().number(), organisation, due.attempts() + 1),
                     e);
             return Subscriber.Result.TRY_LATER;

@@ -34,7 +34,7 @@ public class Events {
         insert(session, List.of(event));
     }
 
-    /** Publishes the events of a certified block, unless that was done before the read model was built anew. */
+    /** Publishes the events of a certified block, unless that was done before the read model was rebuilt. */
     public void publishBlock(Session session, long height, List<? extends DomainEvent> events) {
         if (!events.isEmpty() && EventCounter.BLOCKS.lock(session) < height) {
             EventCounter.BLOCKS.set(session, height);

@@ -40,7 +40,10 @@ public final class KeyedAttempt implements AutoCloseable {
         try {
             commit.commit(session -> {
                 if (commit.isMarked()) {
-                    LOG.log(Level.FINE, "the request with the key {0} needed several transactions", request.key());
+                    LOG.log(
+                            Level.FINE,
+                            "the request with Idempotency-Key {0} needed several transactions",
+                            request.key());
                     new KeyRows(session).update(request, answer);
                 } else {
                     insert(session, Optional.of(answer));

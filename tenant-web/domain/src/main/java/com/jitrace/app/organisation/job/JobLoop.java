@@ -83,7 +83,7 @@ public class JobLoop implements BackgroundWorker, Chore {
                 return;
             } catch (RuntimeException e) {
                 if (!stopping) {
-                    LOG.log(Level.WARNING, "jobs could not be looked after; trying again", e);
+                    LOG.log(Level.WARNING, "could not poll for background jobs; will retry", e);
                 }
             }
         }
@@ -109,7 +109,7 @@ public class JobLoop implements BackgroundWorker, Chore {
             }
         } catch (RuntimeException e) {
             if (!stopping) {
-                LOG.log(Level.WARNING, "the jobs of " + organisation + " could not be written; trying again", e);
+                LOG.log(Level.WARNING, "the jobs of " + organisation + " could not be updated; will retry", e);
                 Thread.sleep(AFTER_TROUBLE_MILLIS);
                 queue.add(organisation);
             }

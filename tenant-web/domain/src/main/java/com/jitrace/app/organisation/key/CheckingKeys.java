@@ -49,7 +49,7 @@ public class CheckingKeys {
         try {
             return databases.of(organisation, session -> keyring.opens(session, organisation));
         } catch (JDBCConnectionException e) {
-            LOG.log(Level.FINE, "the key of another organisation is checked instead", e);
+            LOG.log(Level.FINE, "could not test the key-encryption key on one organisation; trying the next", e);
             example = Optional.empty();
             return false;
         }

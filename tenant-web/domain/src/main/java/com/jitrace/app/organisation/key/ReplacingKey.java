@@ -62,7 +62,7 @@ public class ReplacingKey {
             }
             encryptAnew(new KeyEncryptionKey(Files.readAllBytes(previous)), organisations.get());
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.SEVERE, "the key could not be replaced", e);
+            LOG.log(Level.SEVERE, "the key-encryption key could not be replaced", e);
             throw new StartRefused("The key's replacement is not finished. Keep " + keyFile + " and " + previous
                     + ", and start again when this is mended: " + e.getMessage());
         }
@@ -99,9 +99,13 @@ public class ReplacingKey {
     private static void retire(Path previous, Path retired) {
         try {
             Files.move(previous, retired);
-            LOG.log(Level.INFO, "the key is replaced; only earlier backups need {0}", retired);
+            LOG.log(Level.INFO, "the key-encryption key was replaced; only earlier backups need {0}", retired);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the key is replaced, and " + previous + " cannot be renamed: take it away", e);
+            LOG.log(
+                    Level.WARNING,
+                    "the key-encryption key was replaced, but " + previous
+                            + " could not be renamed: move it to a safe place",
+                    e);
         }
     }
 }

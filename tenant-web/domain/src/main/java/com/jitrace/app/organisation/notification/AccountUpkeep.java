@@ -41,7 +41,7 @@ class AccountUpkeep {
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a step of the upkeep of accounts failed; it is tried again", e);
+            LOG.log(Level.WARNING, "account maintenance failed; will retry", e);
         }
     }
 }

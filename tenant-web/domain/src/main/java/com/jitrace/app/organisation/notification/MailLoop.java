@@ -49,7 +49,7 @@ public class MailLoop implements BackgroundWorker {
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a step of sending mail failed; it is tried again", e);
+            LOG.log(Level.WARNING, "processing the mail queue failed; will retry", e);
         }
     }
 }

@@ -15,7 +15,10 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Turns notifications into letters as their readers chose. They lie in two databases, so a letter is named after its notification and added once. */
+/**
+ * Turns notifications into e-mails as their recipients chose. The two are in different databases, so an e-mail is named after its notification and
+ * added once.
+ */
 @ApplicationScoped
 public class MailingNotifications implements Chore {
     private static final int ROUND_ROWS_MAX = 500;

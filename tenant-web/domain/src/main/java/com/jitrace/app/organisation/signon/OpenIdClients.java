@@ -46,7 +46,7 @@ class OpenIdClients {
                 provider);
     }
 
-    /** Reads the discovery document anew, because the administrator may just have mended it. */
+    /** Reads the discovery document again, because the administrator may just have corrected it. */
     void check(OrganisationId organisation, IdentityProvider provider) throws ProviderFault {
         for (Purpose purpose : Purpose.values()) {
             Optional.ofNullable(calls.getIfPresent(new Use(organisation, purpose)))

@@ -111,7 +111,7 @@ public class SigningOn {
                             .refresh(standing.refreshToken(), next -> stored.keepToken(who.accountId(), next)));
             return now.accountId().equals(who.accountId()) && now.roles().equals(who.roles());
         } catch (ProviderFault fault) {
-            LOG.log(Level.INFO, "the provider of {0} did not vouch again: {1}", new Object[] {
+            LOG.log(Level.INFO, "the sign-on provider of organisation {0} did not renew a session: {1}", new Object[] {
                 who.organisationId(), fault.getMessage()
             });
             log.failed(who.organisation(), fault);

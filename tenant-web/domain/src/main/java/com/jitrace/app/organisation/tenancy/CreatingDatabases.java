@@ -50,7 +50,11 @@ class CreatingDatabases {
                 createOn(server, organisation);
                 return server;
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "database server " + server + " took no new organisation; trying the next", e);
+                LOG.log(
+                        Level.WARNING,
+                        "database server " + server
+                                + " could not create a new organisation's database; trying the next",
+                        e);
             }
         }
         createOn(servers.getLast(), organisation);

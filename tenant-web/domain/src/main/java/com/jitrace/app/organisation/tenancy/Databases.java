@@ -189,7 +189,7 @@ public class Databases {
                     throw e;
                 }
                 repetitions++;
-                LOG.log(Level.FINE, "a transaction lost a race and is repeated", e);
+                LOG.log(Level.FINE, "a transaction conflicted with another one; retrying", e);
                 pause(repetitions, e);
                 continue;
             }

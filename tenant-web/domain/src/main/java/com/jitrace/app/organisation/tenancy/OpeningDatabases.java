@@ -82,7 +82,7 @@ class OpeningDatabases {
         try {
             activity.noteUse(organisation);
         } catch (GenericJDBCException e) {
-            LOG.log(Level.WARNING, "the use of organisation {0} could not be noted: {1}", new Object[] {
+            LOG.log(Level.WARNING, "could not mark organisation {0} as in use: {1}", new Object[] {
                 organisation, e.getSQLException()
             });
         }
@@ -109,7 +109,7 @@ class OpeningDatabases {
         } catch (JDBCConnectionException e) {
             throw e;
         } catch (JDBCException e) {
-            LOG.log(Level.FINE, "a database cannot be read yet, as after a restore or a move, which bring no roles", e);
+            LOG.log(Level.FINE, "a database is not readable yet; its roles may be missing after a restore or move", e);
             return false;
         }
     }
@@ -118,7 +118,7 @@ class OpeningDatabases {
         RuntimeException recent = failures.getIfPresent(placement);
         if (recent != null) {
             throw new IllegalStateException(
-                    "the database of organisation " + organisation + " could not be brought up to date", recent);
+                    "the database of organisation " + organisation + " could not be migrated", recent);
         }
         try {
             provisioning.upgrade(placement);
@@ -126,8 +126,7 @@ class OpeningDatabases {
             failures.put(placement, e);
             LOG.log(
                     Level.SEVERE,
-                    "the database of organisation " + organisation
-                            + " could not be brought up to date; it is tried again",
+                    "the database of organisation " + organisation + " could not be migrated; will retry",
                     e);
             throw e;
         }

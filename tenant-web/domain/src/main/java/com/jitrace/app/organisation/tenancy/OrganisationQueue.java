@@ -68,7 +68,7 @@ public final class OrganisationQueue {
             } catch (RuntimeException e) {
                 LOG.log(
                         Level.WARNING,
-                        "the " + subject + " of organisation " + organisation + " failed; they are tried again",
+                        "the " + subject + " of organisation " + organisation + " failed; will retry",
                         e);
             } finally {
                 over(organisation);

@@ -64,7 +64,7 @@ public class UpkeepLoop implements BackgroundWorker {
             sweeping.sweepIfDue();
             return !round().isEmpty();
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "the organisations that are due could not be looked after; trying again", e);
+            LOG.log(Level.WARNING, "could not list the organisations that are due for maintenance; will retry", e);
             return false;
         }
     }
@@ -86,10 +86,7 @@ public class UpkeepLoop implements BackgroundWorker {
         try {
             return look(mark.organisation(), new Chore.Look(now, mark.isInUse(now)));
         } catch (RuntimeException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "organisation " + mark.organisation() + " could not be looked after; it is tried again",
-                    e);
+            LOG.log(Level.WARNING, "maintenance of organisation " + mark.organisation() + " failed; will retry", e);
             return clock.millis() + PAUSE_AFTER_FAILURE.toMillis();
         }
     }
@@ -116,7 +113,7 @@ public class UpkeepLoop implements BackgroundWorker {
         try {
             chore.run(organisation);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a chore of organisation " + organisation + " failed; it is tried again", e);
+            LOG.log(Level.WARNING, "a maintenance task of organisation " + organisation + " failed; will retry", e);
         }
     }
 }

@@ -37,7 +37,7 @@ public class CheckingItems {
         this.clock = clock;
     }
 
-    /** Releases all these items or none; returns what speaks against it. */
+    /** Releases all these items or none; returns the reasons for a refusal. */
     public List<Refusal> release(List<String> codes, String words) {
         if (codes.isEmpty() || codes.size() > AssemblingItems.CODES_MAX) {
             return List.of(new Refusal("", "assembly.check-items"));

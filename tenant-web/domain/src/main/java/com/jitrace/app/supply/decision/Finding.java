@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A value of a part that deviates from its specification.
  *
- * @param byMaker whether it stands in the maker's record; otherwise a gate measured it
+ * @param byMaker whether it is in the maker's record; otherwise a gate measured it
  */
 public record Finding(boolean byMaker, SpecificationComparison.Deviation deviation) {
     public Reason reason() {

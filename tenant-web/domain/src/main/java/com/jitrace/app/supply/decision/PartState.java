@@ -8,7 +8,7 @@ public enum PartState {
     ASIDE,
     /** It belongs to the sample and is not measured yet. */
     MEASURE,
-    /** It lies at the gate although nothing speaks against it. */
+    /** It waits at the gate although no problem was found. */
     FETCH,
     IN,
     RETURNED

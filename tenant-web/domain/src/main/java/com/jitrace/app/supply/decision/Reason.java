@@ -43,7 +43,7 @@ public enum Reason {
     PUT_ASIDE(Decision.QUARANTINE, false),
     /** A device accepted it while it was offline, although the gate would not have. */
     ACCEPTED_OFFLINE(Decision.QUARANTINE, false),
-    /** A device put it aside while it was offline, and nothing speaks against it; its next scan takes it in. */
+    /** A device put it aside while it was offline, and no problem was found; its next scan takes it in. */
     TO_FETCH(Decision.QUARANTINE, false),
     /** The unit was opened, and all its parts stay at the gate. */
     OPENED(Decision.QUARANTINE, false),

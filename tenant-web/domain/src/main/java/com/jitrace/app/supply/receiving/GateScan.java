@@ -152,7 +152,7 @@ public class GateScan {
                 : Arrays.stream(reasons.split(" ")).map(Reason::valueOf).toList();
     }
 
-    /** Whether a part was measured out of its unit and nothing speaks against it; it comes in with the unit. */
+    /** Whether a part was measured out of its unit and no problem was found; it comes in with the unit. */
     public boolean isGoodSample() {
         return ref != null && !measured.isEmpty() && reasons().equals(List.of(Reason.IN_UNIT));
     }

@@ -96,7 +96,7 @@ public class DeliveringRecords implements PreSubmitDelivery {
         if (sharing.share(from, to, hash) == SharingFiles.Shared.NO_SPACE) {
             LOG.log(
                     Level.WARNING,
-                    "no room for certificate {0} in the database of {1}: it has its hash only",
+                    "certificate {0} exceeds the file quota of organisation {1}, which receives only its hash",
                     new Object[] {hash, to});
         }
     }

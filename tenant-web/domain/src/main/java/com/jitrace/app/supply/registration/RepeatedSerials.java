@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Notes serial numbers that a file gives to more than one part. They are no faults, because makers begin anew each year or lot. */
+/** Notes serial numbers that a file gives to more than one part. They are not errors, because makers restart their numbering each year or lot. */
 final class RepeatedSerials {
     private static final int NOTES_MAX = 5;
 

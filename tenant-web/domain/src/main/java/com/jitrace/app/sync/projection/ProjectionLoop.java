@@ -46,7 +46,7 @@ public class ProjectionLoop implements BackgroundWorker {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "projecting after block " + reached + " failed; it is tried again", e);
+                LOG.log(Level.WARNING, "updating the read models after block " + reached + " failed; will retry", e);
                 pause();
             }
         }

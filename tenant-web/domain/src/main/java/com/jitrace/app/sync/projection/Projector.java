@@ -107,7 +107,7 @@ public class Projector {
                 LOG.log(
                         Level.WARNING,
                         "the read model of organisation " + organisation.value()
-                                + " stays behind, because its database fails; it is tried again",
+                                + " stays behind, because its database fails; will retry",
                         e);
             }
         }

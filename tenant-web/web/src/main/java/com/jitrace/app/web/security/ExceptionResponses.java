@@ -122,7 +122,7 @@ final class ExceptionResponses {
     }
 
     private static Refusal databaseAway(SQLException why) {
-        LOG.log(Level.WARNING, "a request found no database: {0}", why.getMessage());
+        LOG.log(Level.WARNING, "a request failed because the database is unavailable: {0}", why.getMessage());
         return new Refusal(
                 new Problem(
                         503,

@@ -121,7 +121,7 @@ public class EpcisLoop implements BackgroundWorker, Chore {
             }
             return progress == EpcisTask.Progress.ADVANCED;
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "EPCIS work of " + organisation + " failed and is tried again", e);
+            LOG.log(Level.WARNING, "EPCIS work of " + organisation + " failed; will retry", e);
             return false;
         }
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Where the polling of a route stands. Times are milliseconds since 1970.
  *
- * @param firstDay the route's setting; another one starts the polling anew
+ * @param firstDay the route's setting; another one restarts the polling
  * @param offset the rows that this round has read
  * @param begunAt when this round read its first page
  * @param newest the latest change that this round has seen

@@ -59,7 +59,7 @@ public class RunningRoutes {
         } catch (RouteFailure e) {
             fail(organisation, route, e.fault());
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, route + " of organisation " + organisation + " failed; it is tried again", e);
+            LOG.log(Level.WARNING, route + " of organisation " + organisation + " failed; will retry", e);
             fail(organisation, route, RouteFault.of("routes.unexpected"));
         }
     }

@@ -1,5 +1,5 @@
 /**
- * Pages about accounts: applying for admission, accepting an invitation, the team, the own account and the security log.
+ * Pages about accounts: applying for admission, accepting an invitation, the team, the user's account and the security log.
  *
  * <p>layout → <b>account</b> → use case
  */

@@ -59,7 +59,7 @@ public class DisputesPage implements WorkWaiting {
         return file.item().verdict().productAsReleased().map(ProductData::name).orElse("");
     }
 
-    /** What speaks for or against the buyer. */
+    /** The evidence for or against the buyer. */
     public String onRecord(DecidingDisputes.DisputeFile file) {
         Verdict verdict = file.item().verdict();
         Wording wording = new Wording(verdict, shell.text());

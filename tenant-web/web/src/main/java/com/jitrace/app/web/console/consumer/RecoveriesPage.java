@@ -46,7 +46,7 @@ public class RecoveriesPage implements WorkWaiting {
         return file.item().verdict().productAsReleased().map(ProductData::name).orElse("");
     }
 
-    /** What speaks for or against the request. */
+    /** The evidence for or against the request. */
     public String onRecord(DecidingRecoveries.CaseFile file) {
         Verdict verdict = file.item().verdict();
 

@@ -15,7 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Invitations to take an item over. Keys stand in bodies, because addresses are logged. */
+/** Invitations to take an item over. Keys are sent in bodies, because URLs are logged. */
 @Path("items/{gtin}/{serial}")
 @Produces("application/json")
 @RequestScoped

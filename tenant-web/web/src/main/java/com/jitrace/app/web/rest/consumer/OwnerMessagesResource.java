@@ -15,7 +15,7 @@ import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** What messages to owners need apart from an item. A token stands in the body, because addresses are logged. */
+/** What messages to owners need apart from an item. A token is sent in the body, because URLs are logged. */
 @Path("owner-messages")
 @Produces("application/json")
 @RequestScoped

@@ -14,7 +14,7 @@ import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Owners' encrypted lists. A name stands in the body, because addresses are logged. */
+/** Owners' encrypted lists. A name is sent in the body, because URLs are logged. */
 @Path("shelves")
 @Produces("application/json")
 @RequestScoped

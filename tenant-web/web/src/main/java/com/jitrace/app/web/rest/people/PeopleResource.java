@@ -29,7 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
-/** The users of the own organisation and their invitations. */
+/** The users of the caller's organisation and their invitations. */
 @Path("people")
 @Produces("application/json")
 @RequestScoped

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
-/** The security log of the own organisation. */
+/** The security log of the caller's organisation. */
 @Path("people/security-log")
 @Produces("application/json")
 @RequestScoped

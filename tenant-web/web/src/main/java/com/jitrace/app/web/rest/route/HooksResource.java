@@ -20,7 +20,7 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Where other systems post to a route. The route's secret or the sender's signature stands in place of an API key. */
+/** Where other systems post to a route. The route's secret or the sender's signature replaces an API key. */
 @Path("hooks")
 @Produces("application/json")
 @RequestScoped

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 
-/** Tells the operator, once after each start, of a proxy in the own network that JITRACE_PROXIES does not name. */
+/** Tells the operator, once after each start, of a proxy on the local network that JITRACE_PROXIES does not name. */
 public final class UnlistedProxyWarning {
     private static final Logger LOG = Logger.getLogger(UnlistedProxyWarning.class.getName());
     private static final String UNIQUE_LOCAL = "fc00::/7";
