@@ -71,7 +71,19 @@
       <ul>
         @for(var brand : licences.brands())
           <li><strong>${brand.name()}</strong> ${brand.domain()}<br />
-            ${text.say("trust.licence", brand.issued(), brand.granted(), Minute.of(brand.until()))}</li>
+            ${text.say("trust.licence", brand.issued(), brand.granted(), Minute.of(brand.until()))}<br />
+            @if(brand.ownKey().pub().isPresent())
+              ${text.say("trust.own-key")} <code>${brand.ownKey().pub().get()}</code>
+            @else
+              ${text.say("trust.no-own-key")}
+            @endif
+            @if(brand.ownKey().lapses().isPresent())
+              <br /><strong>${text.say("trust.key-lapses", Minute.of(brand.ownKey().lapses().get()))}</strong>
+            @endif
+            @if(brand.ownKey().lapsed().isPresent())
+              <br />${text.say("trust.key-lapsed", Minute.of(brand.ownKey().lapsed().get()))}
+            @endif
+          </li>
         @endfor
       </ul>
       @if(licences.hasMore())

@@ -20,6 +20,7 @@ public final class Limits {
     public static final long EVENT_AHEAD_MILLIS_MAX = 5 * 60_000L;
     public static final long BRAND_KEY_DELAY_MILLIS = 72 * 3_600_000L;
     public static final long RECOVERY_DELAY_MILLIS = 14 * 24 * 3_600_000L;
+    public static final long LOST_KEY_DELAY_MILLIS = 14 * 24 * 3_600_000L;
     public static final long VOID_DELAY_MILLIS = 14 * 24 * 3_600_000L;
     public static final long CORRECTION_AGE_MILLIS_MAX = 72 * 3_600_000L;
     public static final int VALIDATORS_MAX = 100;

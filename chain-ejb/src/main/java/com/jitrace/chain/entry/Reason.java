@@ -54,5 +54,7 @@ public enum Reason {
     /** 7 state: more of a lot than the party has, or a sum beyond the number range. */
     STOCK,
     /** 7 owner: a signature of the owner, the taker or the invite key is missing or wrong. */
-    OWNER_SIGNATURE
+    OWNER_SIGNATURE,
+    /** 7 own key: the signature of the key that the brand keeps itself is missing, wrong or expired. */
+    COUNTERSIGNATURE
 }

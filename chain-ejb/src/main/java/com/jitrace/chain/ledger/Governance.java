@@ -64,7 +64,7 @@ final class Governance {
                 () -> "not signed by enough operators, or by somebody else");
     }
 
-    private static void validKey(String pub) {
+    static void validKey(String pub) {
         unless(PublicKey.ofBase64(pub).isPresent(), Reason.FIELD, () -> pub + " is no Ed25519 key of full order");
     }
 

@@ -10,6 +10,7 @@ import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.Building;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Countersign;
 import com.jitrace.chain.entry.Declaration;
 import com.jitrace.chain.entry.Evidence;
 import com.jitrace.chain.entry.Governed;
@@ -23,6 +24,7 @@ import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.NewKey;
 import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.entry.OperatorsChange;
+import com.jitrace.chain.entry.OwnKeyChange;
 import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Party;
@@ -146,13 +148,16 @@ public final class Ledger {
                     block.nonce(header.author(), header.nonce()).orElse(-1L) < time,
                     Reason.REPLAY,
                     () -> "nonce " + header.nonce());
+            Optional<String> countersigner = OwnKeys.countersigner(batch.statements(), block, header.chain(), time);
             Overlay overlay = new Overlay(block);
             overlay.remember(header.author(), header.nonce(), header.notAfter());
             List<PriorStates> footprints = new ArrayList<>();
             for (Statement statement : batch.statements()) {
                 place++;
                 footprints.add(new PriorStates(batch.entryHashes().get(place)));
-                apply(new Context(overlay, header.chain(), header.author(), moment, footprints.get(place)), statement);
+                Context at = new Context(overlay, header.chain(), header.author(), moment, footprints.get(place));
+                OwnKeys.requireCountersignature(at, statement, countersigner);
+                apply(at, statement);
             }
             Corrections.remember(overlay, batch, moment, footprints);
             block.absorb(overlay);
@@ -231,6 +236,10 @@ public final class Ledger {
                 // its place in the log is all that it needs
             }
             case KeyVeto veto -> Governance.vetoKey(at, veto);
+            case OwnKeyChange change -> OwnKeys.change(at, change);
+            case Countersign countersign -> {
+                // verified before the first entry
+            }
         }
     }
 

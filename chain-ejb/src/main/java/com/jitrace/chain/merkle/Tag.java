@@ -19,7 +19,8 @@ public enum Tag {
     RECEIPT,
     OWNER,
     REPORT,
-    EPOCH;
+    EPOCH,
+    COUNTERSIGN;
 
     private final byte[] bytes =
             ("jitrace/v1/" + name().toLowerCase(Locale.ROOT) + "\n").getBytes(StandardCharsets.US_ASCII);

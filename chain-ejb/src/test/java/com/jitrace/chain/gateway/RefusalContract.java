@@ -26,6 +26,7 @@ import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.KeyRevocation;
 import com.jitrace.chain.entry.Licence;
 import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.OwnKeyChange;
 import com.jitrace.chain.entry.OwnersWord;
 import com.jitrace.chain.entry.Party;
 import com.jitrace.chain.entry.Place;
@@ -300,6 +301,13 @@ public abstract class RefusalContract extends GatewayTrial {
                         "a recall by a shop",
                         "shop",
                         new Recall(new Scope.OfProduct(PRODUCT), Optional.empty(), Optional.empty())),
+                row(
+                        Reason.COUNTERSIGNATURE,
+                        "codes without the own key",
+                        "brand",
+                        new OwnKeyChange(
+                                BRAND, Optional.of(key("own").publicKey().base64()), 1, false),
+                        issue("0WNKY", 1)),
                 row(Reason.AUTH_REVOKED, "taken back", "shop", new Sell(one, PARIS.withAuth(id("revoked")))),
                 row(Reason.AUTH_TIME, "not begun", "shop", new Sell(one, PARIS.withAuth(id("future")))),
                 row(Reason.AUTH_ACT, "to sell and receive is not to cancel", "shop", new Cancel(one, shop)),

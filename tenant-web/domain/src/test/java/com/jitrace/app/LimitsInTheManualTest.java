@@ -57,6 +57,7 @@ class LimitsInTheManualTest {
                 "docs/licences.md; up to {governance.customer.OfferingPlans.PLANS_MAX} plans",
                 "docs/licences.md; up to {governance.support.GrantingSupportAccess.HOURS_MAX} hours",
                 "docs/licences.md; up to {governance.legal.PublishingLegalPages.CONTENT_CHARACTERS_MAX} characters",
+                "docs/own-key.md; lists up to {governance.ownkey.CountersigningDecisions.LISTED_REQUESTS_MAX} requests",
                 "docs/own-domain.md; up to {governance.branddomain.ManagingBrandDomains.DOMAINS_MAX} domains of up to {governance.branddomain.ManagingBrandDomains.NAME_CHARACTERS_MAX} characters",
                 "docs/webhooks.md; up to {exchange.webhook.ManagingWebhooks.WEBHOOKS_MAX} webhooks",
                 "docs/webhooks.md; first {exchange.webhook.SendingMessages.ANSWER_BYTES_MAX} bytes",

@@ -23,6 +23,7 @@ final class Probes {
     private static final String ROUTES = "routes, receipts and shop orders: see RouteAccessIT and ShopOrdersIT";
     private static final String DOMAINS = "domains and logos: see BrandDomainsIT";
     private static final String CARE = "warranties, workshops, service books and news: see AfterSalesIT";
+    private static final String OWN_KEY = "the own key and its requests: see OwnKeyIT";
     private static final String TIERS = "partners below a brand or a distributor: see TiersIT";
     private static final String JSON = "application/json";
     private static final String PLACE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"";
@@ -39,6 +40,10 @@ final class Probes {
                     "/api/v1/partners/invitations",
                     "names a new partner, or one by the reference that it gave away itself"),
             Map.entry("/api/v1/alerts/{id}", "numbered from 1 in each brand's own database"),
+            Map.entry("/api/v1/own-key", OWN_KEY),
+            Map.entry("/api/v1/own-key/loss", OWN_KEY),
+            Map.entry("/api/v1/signing-requests/{id}", OWN_KEY),
+            Map.entry("/api/v1/signing-requests/{id}/signature", OWN_KEY),
             Map.entry("/api/v1/thresholds", "names nothing"),
             Map.entry("/api/v1/label-designs", PRINTING),
             Map.entry("/api/v1/label-designs/{id}", PRINTING),

@@ -20,7 +20,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     /** A table is exported only when it is named here, so that a new one with secrets is not given out unseen. */
     static final List<String> NAMES = List.of("""
             customer_state brand_field pack_choice pack_finding route route_receipt shop_order
-            lost_record restore_review
+            lost_record restore_review rm_own_key
             case_entry case_photo case_question case_question_item case_report label_design print_order
             approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
             delivery_report despatch despatch_entry discrepancy document item_check media_file movement_import opening outbox part_allotment

@@ -23,6 +23,7 @@ public final class Texts {
             "customers",
             "delivery",
             "disputes",
+            "ownkey",
             "flows",
             "goods",
             "inputs",

@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.chain.entry.OwnKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -22,11 +24,14 @@ public class PublicLicences {
     private static final Duration PAGE_KEPT = Duration.ofMinutes(1);
 
     /** @param domain validated, or "" */
-    public record LicensedBrand(String name, String domain, long granted, long issued, long until) {}
+    public record LicensedBrand(String name, String domain, long granted, long issued, long until, OwnKey ownKey) {}
 
     public record LicencePage(List<LicensedBrand> brands, boolean hasMore) {}
 
-    private final Cache<Integer, LicencePage> pages = Caffeine.newBuilder()
+    /** A new brand shifts all pages. */
+    private record PageKey(int number, long organisations) {}
+
+    private final Cache<PageKey, LicencePage> pages = Caffeine.newBuilder()
             .maximumSize(PAGES_KEPT_MAX)
             .expireAfterWrite(PAGE_KEPT)
             .build();
@@ -43,7 +48,8 @@ public class PublicLicences {
 
     /** Newest brands first; pages are counted from 0. */
     public LicencePage page(int number) {
-        return pages.get(Math.min(number, PAGES_KEPT_MAX - 1), this::read);
+        return pages.get(
+                new PageKey(Math.min(number, PAGES_KEPT_MAX - 1), organisations.count()), key -> read(key.number()));
     }
 
     private LicencePage read(int number) {
@@ -72,6 +78,7 @@ public class PublicLicences {
                 balance.licences().stream()
                         .mapToLong(LicenceBalance.HeldLicence::issued)
                         .sum(),
-                balance.until());
+                balance.until(),
+                databases.read(brand.id(), session -> new CertifiedOwnKey(session).at(clock.millis())));
     }
 }

@@ -8,7 +8,9 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,7 +18,7 @@ import jakarta.inject.Inject;
 import java.util.Base64;
 import java.util.List;
 
-/** Writes the entries that admit a partner and authorise it, as one decision. */
+/** Writes the entries that admit a partner and authorise it, as one decision unless the authorisation must wait for the brand's own key. */
 @ApplicationScoped
 class AdmissionEntries {
     /** @param submission the row in the patron's outbox */
@@ -49,8 +51,20 @@ class AdmissionEntries {
                     key.keyId(),
                     Base64.getEncoder().encodeToString(key.publicKey()),
                     patron.right().map(CertifiedAuthorisation::id));
-            List<Statement> both =
-                    List.of(admission, patron.authorisation(unitOfWork.newId(), party, form, unitOfWork.now()));
+            Authorise authorisation = patron.authorisation(unitOfWork.newId(), party, form, unitOfWork.now());
+            if (new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent()) {
+                outbox.add(session, who.organisation(), patron.party().id(), "admit", who, List.of(admission));
+                return new Written(
+                        party,
+                        outbox.add(
+                                session,
+                                who.organisation(),
+                                patron.party().id(),
+                                "authorise",
+                                who,
+                                List.of(authorisation)));
+            }
+            List<Statement> both = List.of(admission, authorisation);
             return new Written(
                     party,
                     outbox.add(session, who.organisation(), patron.party().id(), "admit", who, both));

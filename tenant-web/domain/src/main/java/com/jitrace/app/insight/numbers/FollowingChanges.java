@@ -27,6 +27,7 @@ public class FollowingChanges {
               (SELECT COUNT(*) FROM partner),
               (SELECT MAX(id) FROM outbox),
               (SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED')),
+              (SELECT COUNT(*) FROM outbox WHERE state = 'HELD'),
               (SELECT CONCAT_WS('.', COUNT(*), SUM(done + starts)) FROM job WHERE state IN ('WAITING', 'RUNNING')),
               (SELECT CONCAT_WS('.', COUNT(*), MAX(asked_at)) FROM approval_request WHERE state = 'WAITING'),
               (SELECT SUM(ran_at + paused) FROM route), (SELECT MAX(changed_at) FROM route_receipt),

@@ -78,6 +78,10 @@ public class SecurityEvent {
         WEBHOOK_SECRET,
         WEBHOOK_DELETED,
         SITE,
+        OWN_KEY_CHANGE,
+        OWN_KEY_LOST,
+        OWN_KEY_SIGNED,
+        OWN_KEY_DECLINED,
         PARTNER_ADMITTED,
         PARTNERSHIP_ENDED
     }

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -101,7 +102,13 @@ public class Allotments {
                         .orElse(""),
                 draw.count(),
                 model.batch(session, draw.ref()).isPresent(),
-                batch == null || batch.state() == CodeBatch.State.GIVEN_UP,
+                batch == null || batch.state() == CodeBatch.State.GIVEN_UP || isRefused(session, batch),
                 draw.fetched());
+    }
+
+    /** By the chain, or by a brand that declined to sign. */
+    private static boolean isRefused(Session session, CodeBatch batch) {
+        OutboxRow row = session.find(OutboxRow.class, batch.outboxId());
+        return row != null && row.state() == OutboxRow.State.REFUSED;
     }
 }

@@ -116,7 +116,7 @@ public class DecidedScans {
                 row == null
                         ? Standing.NOTED
                         : switch (row.state()) {
-                            case WAITING, SUBMITTED -> Standing.WAITING;
+                            case WAITING, HELD, SUBMITTED -> Standing.WAITING;
                             case FINAL -> Standing.FINAL;
                             case REFUSED -> Standing.REFUSED;
                         },

@@ -11,6 +11,7 @@ public record ChainRules(int version) {
     private static final int BRAND_POWERS = 3;
     private static final int NOTES = 4;
     private static final int DISPUTES = 5;
+    private static final int OWN_KEYS = 5;
 
     public static ChainRules read(String setting) {
         if (!setting.strip().matches("[1-" + NEWEST.version + "]")) {
@@ -36,5 +37,10 @@ public record ChainRules(int version) {
     /** Whether a brand can dispute and void registrations. */
     public boolean haveDisputes() {
         return version >= DISPUTES;
+    }
+
+    /** Whether a brand can keep a key of its own. */
+    public boolean haveOwnKeys() {
+        return version >= OWN_KEYS;
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.hibernate.Session;
 
-/** The rows of an outbox that are neither final nor refused, in the caller's transaction. Rows that share a signed batch change together. */
+/** The rows of an outbox that are not final, refused or held, in the caller's transaction. Rows that share a signed batch change together. */
 record OpenRows(Session session) {
     /** The {@code open_item} of an open row that does anything but sell one item. */
     static final int NO_SINGLE_ITEM = -1;
@@ -39,7 +39,7 @@ record OpenRows(Session session) {
             boolean submitted,
             long notAfter,
             boolean onlySells,
-            long createdAt) {
+            long openSince) {
         boolean isSigned() {
             return !batchId.isEmpty();
         }
@@ -90,7 +90,7 @@ record OpenRows(Session session) {
     /** Oldest first. */
     List<Head> heads(int rowsMax) {
         return Sql.of(
-                        "SELECT id, party_id, COALESCE(batch_id, ''), state = 'SUBMITTED', not_after, sold_ref <> '', created_at"
+                        "SELECT id, party_id, COALESCE(batch_id, ''), state = 'SUBMITTED', not_after, sold_ref <> '', GREATEST(created_at, resumed_at)"
                                 + OPEN + " AND first_entry = 0 ORDER BY id LIMIT ?",
                         rowsMax)
                 .list(

@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "outbox")
 public class OutboxRow {
-    /** Pages show WAITING and SUBMITTED both as "waiting". */
+    /** Pages show WAITING, HELD and SUBMITTED as "waiting". */
     public enum State {
         WAITING,
+        /** Set aside until the brand's own key signs it: see {@link HeldDecisions}. */
+        HELD,
         SUBMITTED,
         FINAL,
         REFUSED
@@ -126,10 +128,10 @@ public class OutboxRow {
         return reason == null ? "" : reason;
     }
 
-    /** What a person can do about the refusal; "" when there is none. */
+    /** What a person can do about a refusal or a missing signature; otherwise "". */
     public String advice(Texts texts) {
         if (reason().isEmpty()) {
-            return "";
+            return state == State.HELD ? texts.say("ownkey.held") : "";
         }
         String key = "refusal." + reason();
         return texts.has(key) ? texts.say(key) : texts.say("refusal.other", reason());

@@ -47,7 +47,7 @@ public class OutboxSender {
             turn.over(organisation);
             return false;
         }
-        waitingSince.put(organisation, open.getFirst().createdAt());
+        waitingSince.put(organisation, open.getFirst().openSince());
         if (turn.take(organisation)) {
             List<Long> unsigned = unsigned(open);
             submitting.submit(organisation, unsigned.isEmpty() ? open : sign(organisation, unsigned));

@@ -38,7 +38,10 @@ class RefusalNotifications implements Subscriber {
                     organisation,
                     List.of(refused.decidedBy()),
                     event,
-                    new NewNotification("refused", refused.subject(), "/console/home.xhtml"));
+                    new NewNotification(
+                            refused.reason().equals(HeldDecisions.DECLINED) ? "ownkey.declined" : "refused",
+                            refused.subject(),
+                            "/console/home.xhtml"));
         }
         return Result.DONE;
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -57,7 +58,9 @@ class SettlingBatches {
             List<OpenRows.Decision> others = new ArrayList<>();
             int entry = refusal.entry();
             for (OpenRows.Decision decision : decisions) {
-                if (decisions.size() == 1
+                if (refusal.reason() == Reason.COUNTERSIGNATURE) {
+                    signing.askForCountersignature(session, decision);
+                } else if (decisions.size() == 1
                         || (entry >= 0 && entry < decision.statements().size())) {
                     new OpenRows(session)
                             .refused(decision, new Refusal(refusal.reason(), entry, refusal.detail()), clock.millis());

@@ -37,9 +37,11 @@ class SigningBatches {
     private final ChainGateway chain;
     private final Clock clock;
     private final RandomGenerator random;
+    private final HeldDecisions held;
 
     @Inject
-    SigningBatches(Keyring keyring, ChainGateway chain, Clock clock, RandomGenerator random) {
+    SigningBatches(Keyring keyring, ChainGateway chain, Clock clock, RandomGenerator random, HeldDecisions held) {
+        this.held = held;
         this.keyring = keyring;
         this.chain = chain;
         this.clock = clock;
@@ -48,7 +50,12 @@ class SigningBatches {
 
     /** @param decisions oldest first */
     void signTogether(Session session, OrganisationId organisation, List<OpenRows.Decision> decisions) {
-        sign(session, organisation, groups(decisions));
+        sign(session, organisation, groups(held.holdWhereNeeded(session, decisions)));
+    }
+
+    /** For a decision that the chain sent back, because the brand's own key has changed or its signature has expired. */
+    void askForCountersignature(Session session, OpenRows.Decision decision) {
+        held.hold(session, decision);
     }
 
     void signEach(Session session, OrganisationId organisation, List<OpenRows.Decision> decisions) {

@@ -4,6 +4,7 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.Cursor;
@@ -18,6 +19,7 @@ import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Building;
 import com.jitrace.chain.entry.Correct;
+import com.jitrace.chain.entry.Countersign;
 import com.jitrace.chain.entry.Declaration;
 import com.jitrace.chain.entry.Evidence;
 import com.jitrace.chain.entry.Governed;
@@ -31,6 +33,7 @@ import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.NewKey;
 import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.entry.OperatorsChange;
+import com.jitrace.chain.entry.OwnKeyChange;
 import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Party;
@@ -170,6 +173,14 @@ final class BlockWriter {
             }
             case Note note -> readFromTheChainOnly();
             case KeyVeto veto -> readFromTheChainOnly();
+            case Countersign countersign -> readFromTheChainOnly();
+            case OwnKeyChange change -> {
+                seen.about(change.brand());
+                if (slice.own().contains(change.brand())) {
+                    seen.concerned();
+                    new CertifiedOwnKey(session).apply(change, block.time());
+                }
+            }
         }
     }
 

@@ -54,6 +54,12 @@ public final class ReadModelDigest {
                     }
                 }
             }
+            // without the table's name, so that a brand without an own key keeps its digest
+            try (ResultSet rows = statement.executeQuery("SELECT state FROM rm_own_key")) {
+                while (rows.next()) {
+                    digest.update(rows.getString(1).getBytes(StandardCharsets.UTF_8));
+                }
+            }
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);

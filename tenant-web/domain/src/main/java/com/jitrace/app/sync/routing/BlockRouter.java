@@ -3,6 +3,7 @@ package com.jitrace.app.sync.routing;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Countersign;
 import com.jitrace.chain.entry.Declaration;
 import com.jitrace.chain.entry.Evidence;
 import com.jitrace.chain.entry.Governed;
@@ -12,6 +13,7 @@ import com.jitrace.chain.entry.Licence;
 import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.OwnKeyChange;
 import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Party;
@@ -115,6 +117,8 @@ public final class BlockRouter {
             case Product product -> Set.of();
             case Note note -> Set.of();
             case KeyVeto veto -> Set.of();
+            case Countersign countersign -> Set.of();
+            case OwnKeyChange change -> Set.of(change.brand());
         };
     }
 

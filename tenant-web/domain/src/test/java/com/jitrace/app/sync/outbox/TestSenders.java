@@ -17,7 +17,8 @@ final class TestSenders {
     static OutboxSender on(ChainGateway chain, Clock clock, WebNode node) {
         TestApplication application = TestApplication.running();
         Databases databases = application.the(Databases.class);
-        SigningBatches signing = new SigningBatches(application.the(Keyring.class), chain, clock, new SecureRandom());
+        SigningBatches signing = new SigningBatches(
+                application.the(Keyring.class), chain, clock, new SecureRandom(), application.the(HeldDecisions.class));
         SettlingBatches settling = new SettlingBatches(
                 databases, signing, application.the(Events.class), application.the(ReadModel.class), clock);
         return new OutboxSender(

@@ -69,6 +69,7 @@ public final class PageAccess {
             Map.entry("/console/picture", BRAND),
             Map.entry("/console/brand.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/licence.xhtml", BRAND),
+            Map.entry("/console/ownkey.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/domain.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/customers.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/customer.xhtml", Set.of(Role.OPERATOR)),

@@ -75,7 +75,7 @@ final class Menu {
                                 "parts",
                                 "bill",
                                 "suppliers"),
-                        new Section("codes", "code", "codes", "designs", "printing", "tags", "licence"),
+                        new Section("codes", "code", "codes", "designs", "printing", "tags", "licence", "ownkey"),
                         new Section(
                                 "goods",
                                 "truck",

@@ -31,7 +31,7 @@ public class Submissions {
      * One submission.
      *
      * @param state waiting, final or refused
-     * @param advice what to do about a refusal
+     * @param advice what to do about a refusal or a missing signature
      */
     public record Row(long id, String what, String state, String stateName, String advice, long at) {}
 
@@ -54,7 +54,7 @@ public class Submissions {
 
     private Row row(OutboxRow row) {
         String state = switch (row.state()) {
-            case WAITING, SUBMITTED -> "waiting";
+            case WAITING, HELD, SUBMITTED -> "waiting";
             case FINAL -> "final";
             case REFUSED -> "refused";
         };

@@ -54,6 +54,7 @@ public final class DescriptionFilter implements OASFilter {
             Map.entry("cases", "Cases"),
             Map.entry("work", "Work"),
             Map.entry("webhook", "Webhooks"),
+            Map.entry("ownkey", "Own key"),
             Map.entry("customer", "Licences, customers and domains"),
             Map.entry("people", "People"),
             Map.entry("operator", "Operators"));

@@ -13,7 +13,7 @@ public record SubmissionAnswer(
 
         SubmissionState state,
 
-        @Schema(description = "If REFUSED: the chain's coded reason (docs/spec/entries.md); else empty")
+        @Schema(description = "If REFUSED: the chain's coded reason (docs/spec/entries.md), or DECLINED; else empty")
         String reason,
 
         @Schema(description = "If REFUSED: the chain's message; else empty")
@@ -24,7 +24,7 @@ public record SubmissionAnswer(
 
         @Schema(description = "Milliseconds since 1970") long createdAt,
 
-        @Schema(description = "Not in lists. If REFUSED: what to do; else empty")
+        @Schema(description = "Not in lists. If REFUSED, or WAITING for the brand's own key: what to do; else empty")
         Optional<String> advice) {
 
     public enum SubmissionState {
@@ -34,7 +34,7 @@ public record SubmissionAnswer(
 
         static SubmissionState of(OutboxRow.State state) {
             return switch (state) {
-                case WAITING, SUBMITTED -> WAITING;
+                case WAITING, HELD, SUBMITTED -> WAITING;
                 case FINAL -> FINAL;
                 case REFUSED -> REFUSED;
             };

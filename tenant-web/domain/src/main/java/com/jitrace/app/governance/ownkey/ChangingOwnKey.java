@@ -1,0 +1,113 @@
+package com.jitrace.app.governance.ownkey;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.outbox.HeldDecisions;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.chain.entry.OwnKey;
+import com.jitrace.chain.entry.OwnKeyChange;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Registers, replaces and gives up the signed-in brand's own key. While there is a key, a change waits for its signature. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class ChangingOwnKey {
+    private static final String PROOF_TAG = "jitrace/v1/possession\n";
+
+    /** @param proof its signature over the tag and the brand's party, so that a mistyped key cannot lock the brand out */
+    public record OfferedKey(String publicKey, String proof) {}
+
+    public sealed interface Outcome {}
+
+    public record Accepted(long submission) implements Outcome {}
+
+    public record NotChanged(FieldFault fault) implements Outcome {
+        NotChanged(String field, String key) {
+            this(FieldFault.of(field, key));
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final HeldDecisions held;
+    private final ChainRules rules;
+    private final SecurityLog log;
+
+    @Inject
+    ChangingOwnKey(
+            UnitOfWork unitOfWork, Organisations organisations, HeldDecisions held, ChainRules rules, SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.held = held;
+        this.rules = rules;
+        this.log = log;
+    }
+
+    public String brandParty() {
+        return organisations.brandParty(unitOfWork.user().organisation());
+    }
+
+    public OwnKey current() {
+        return unitOfWork.inOwnDatabase(session -> new CertifiedOwnKey(session).at(unitOfWork.now()));
+    }
+
+    /** Registers the first key, or asks to replace the present one. */
+    public Outcome use(OfferedKey key) {
+        return refusal(key).orElseGet(() -> change(current(), Optional.of(key.publicKey()), false));
+    }
+
+    public Outcome giveUp() {
+        return change(current(), Optional.empty(), false);
+    }
+
+    /** @param next the key that follows after the delay; empty for none */
+    public Outcome reportLost(Optional<OfferedKey> next) {
+        return next.flatMap(this::refusal).orElseGet(() -> change(current(), next.map(OfferedKey::publicKey), true));
+    }
+
+    /** Asks to keep a key that was reported lost. */
+    public Outcome veto() {
+        OwnKey key = current();
+        return key.lapses().isEmpty() ? new NotChanged("", "ownkey.not-lost") : change(key, key.pub(), false);
+    }
+
+    private Optional<Outcome> refusal(OfferedKey key) {
+        if (!Signatures.isKey(key.publicKey())) {
+            return Optional.of(new NotChanged("publicKey", "ownkey.key-bad"));
+        }
+        return Signatures.verify(key.publicKey(), PROOF_TAG + brandParty(), key.proof())
+                ? Optional.empty()
+                : Optional.of(new NotChanged("proof", "ownkey.proof-bad"));
+    }
+
+    private Outcome change(OwnKey before, Optional<String> next, boolean lost) {
+        Caller.requireRecentFactor();
+        if (!rules.haveOwnKeys()) {
+            return new NotChanged("", "ownkey.rules-too-old");
+        } else if (before.pub().isEmpty() && (lost || next.isEmpty())) {
+            return new NotChanged("", "ownkey.none");
+        }
+        OwnKeyChange change = new OwnKeyChange(brandParty(), next, before.seq() + 1, lost);
+        return unitOfWork.inOwnDatabase(session -> {
+            Optional<Long> submission = held.addKeyChange(session, unitOfWork.user(), change);
+            if (submission.isEmpty()) {
+                return new NotChanged("", "ownkey.busy");
+            }
+            log.record(
+                    session,
+                    unitOfWork.user(),
+                    lost ? SecurityEvent.Kind.OWN_KEY_LOST : SecurityEvent.Kind.OWN_KEY_CHANGE,
+                    next.orElse(""));
+            return new Accepted(submission.get());
+        });
+    }
+}

@@ -1,0 +1,162 @@
+package com.jitrace.app.governance.ownkey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.governance.ownkey.CountersigningDecisions.SigningRequest;
+import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.signing.SecretKey;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class OwnKeyTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Keyholder");
+    private static final String WINE = BRAND.product("Wine");
+    private static final SecretKey FIRST = SecretKey.ofSeed(new byte[32]);
+    private static final SecretKey SECOND = SecretKey.ofSeed(Arrays.copyOf(new byte[] {2}, 32));
+
+    private final ChangingOwnKey changing = APPLICATION.the(ChangingOwnKey.class);
+    private final CountersigningDecisions signing = APPLICATION.the(CountersigningDecisions.class);
+    private final OrderingCodes ordering = APPLICATION.the(OrderingCodes.class);
+
+    private static <T> T admin(Supplier<T> work) {
+        return BRAND.as(Role.BRAND_ADMIN, work);
+    }
+
+    private static <T> T settled(Supplier<T> work) {
+        T result = admin(work);
+        APPLICATION.settle();
+        return result;
+    }
+
+    private static String signature(SecretKey key, String text) {
+        return Base64.getEncoder().encodeToString(key.sign(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static ChangingOwnKey.OfferedKey offer(SecretKey key) {
+        return new ChangingOwnKey.OfferedKey(
+                key.publicKey().base64(), signature(key, "jitrace/v1/possession\n" + BRAND.party(BRAND)));
+    }
+
+    private List<FieldFault> signFirst(SecretKey key) {
+        SigningRequest request = signing.waiting().getFirst();
+        return signing.sign(request.submission(), request.notAfter(), signature(key, request.message()));
+    }
+
+    private long order() {
+        String ref = BRAND.codes(WINE, 10);
+        return admin(() -> ordering.find(ref)).orElseThrow().outboxId();
+    }
+
+    private static OutboxRow.State state(long submission) {
+        return APPLICATION
+                .the(Outbox.class)
+                .find(BRAND.id(), submission)
+                .orElseThrow()
+                .state();
+    }
+
+    private static List<String> notifications() {
+        return APPLICATION.the(Databases.class).of(BRAND.id(), Sql.of("SELECT kind FROM notice ORDER BY id")::texts);
+    }
+
+    @BeforeEach
+    void register() {
+        settled(() -> changing.use(offer(FIRST)));
+        if (admin(signing::count) > 0) {
+            boolean stillFirst = admin(changing::current)
+                    .pub()
+                    .equals(Optional.of(FIRST.publicKey().base64()));
+            settled(() -> signFirst(stillFirst ? FIRST : SECOND));
+        }
+        assertThat(admin(changing::current).pub()).contains(FIRST.publicKey().base64());
+    }
+
+    @Test
+    void ordersWaitWithOneNotificationAndADeclinedOneFreesItsCodes() {
+        long left = admin(ordering::left);
+        int notified = notifications().size();
+        long signed = order();
+        long declined = order();
+        assertThat(settled(() -> signFirst(SECOND))).hasSize(1);
+        assertThat(state(signed)).isEqualTo(OutboxRow.State.HELD);
+        assertThatThrownBy(() -> BRAND.as(Role.BRAND_USER, () -> signing.decline(declined)))
+                .isInstanceOf(NotAllowed.class);
+        settled(() -> signFirst(FIRST));
+        settled(() -> signing.decline(declined));
+        assertThat(settled(() -> signing.decline(signed))).hasSize(1);
+        assertThat(state(signed)).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(admin(ordering::left)).isEqualTo(left - 10);
+        assertThat(notifications().stream().skip(notified).filter(kind -> kind.startsWith("ownkey.")))
+                .containsExactly("ownkey.waiting", "ownkey.declined");
+    }
+
+    @Test
+    void aNewPartnerIsAdmittedAndOnlyItsAuthorisationWaits() {
+        PartnerForm form =
+                new PartnerForm("Keyholder's merchant", "keyholders-merchant", "", "distributor", "FR", 30, false);
+        var admitted = (AdmittingPartners.Admitted)
+                settled(() -> APPLICATION.the(AdmittingPartners.class).admit("", form));
+        assertThat(admin(signing::waiting).getFirst().names()).containsEntry(admitted.party(), form.name());
+        settled(() -> signFirst(FIRST));
+        assertThat(state(admitted.submission())).isEqualTo(OutboxRow.State.FINAL);
+    }
+
+    @Test
+    void aRequestComesBackWhenTheChainFindsItsSignatureOutdated() {
+        settled(() -> changing.use(offer(SECOND)));
+        long order = order();
+        assertThat(admin(() -> signFirst(FIRST))).isEmpty();
+        assertThat(settled(() -> signFirst(FIRST))).isEmpty();
+        assertThat(state(order)).as("the key changed first").isEqualTo(OutboxRow.State.HELD);
+        assertThat(admin(() -> signFirst(SECOND))).isEmpty();
+        APPLICATION.clock().move(Duration.ofHours(25));
+        APPLICATION.settle();
+        assertThat(state(order)).as("the signature expired").isEqualTo(OutboxRow.State.HELD);
+        settled(() -> signFirst(SECOND));
+        assertThat(state(order)).isEqualTo(OutboxRow.State.FINAL);
+    }
+
+    @Test
+    void givingUpTheKeySendsWhatWaited() {
+        long order = order();
+        settled(changing::giveUp);
+        assertThat(state(order)).isEqualTo(OutboxRow.State.HELD);
+        settled(() -> signFirst(FIRST));
+        assertThat(state(order)).isEqualTo(OutboxRow.State.FINAL);
+    }
+
+    @Test
+    void aLostKeyLapsesAndAnUnsignedVetoDoesNotBringItBack() {
+        long order = order();
+        settled(() -> changing.reportLost(Optional.empty()));
+        assertThat(notifications()).endsWith("ownkey.lost");
+        settled(changing::veto);
+        APPLICATION.upkeep();
+        assertThat(state(order)).isEqualTo(OutboxRow.State.HELD);
+        APPLICATION.clock().move(Duration.ofDays(14).plusMinutes(1));
+        APPLICATION.upkeep();
+        APPLICATION.settle();
+        assertThat(state(order)).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(admin(changing::current).pub()).isEmpty();
+    }
+}

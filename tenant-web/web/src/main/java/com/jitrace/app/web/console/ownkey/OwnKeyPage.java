@@ -1,0 +1,85 @@
+package com.jitrace.app.web.console.ownkey;
+
+import com.jitrace.app.governance.ownkey.ChangingOwnKey;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.chain.entry.OwnKey;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the brand's own key and passes on changes of it. The script own-key/page.js makes the key and fills the fields. */
+@Named
+@RequestScoped
+public class OwnKeyPage {
+    private @Nullable OwnKey key;
+
+    private final ChangingOwnKey changing;
+    private final Shell shell;
+
+    @Inject
+    OwnKeyPage(ChangingOwnKey changing, Shell shell) {
+        this.changing = changing;
+        this.shell = shell;
+    }
+
+    private OwnKey key() {
+        if (key == null) {
+            key = changing.current();
+        }
+        return key;
+    }
+
+    public String brand() {
+        return changing.brandParty();
+    }
+
+    public String publicKey() {
+        return key().pub().orElse("");
+    }
+
+    public String nextKey() {
+        return key().next().orElse("");
+    }
+
+    public String lapses() {
+        return key().lapses().map(shell::minute).orElse("");
+    }
+
+    /** The script's texts, as JSON. */
+    public String words() {
+        Map<String, String> words = new HashMap<>(shell.text().startingWith("ownkey.script."));
+        words.putAll(shell.text().startingWith("may."));
+        return SigningForm.json(words);
+    }
+
+    public @Nullable String use() {
+        return tell(publicKey().isEmpty() ? "ownkey.sent" : "ownkey.sign-now", changing.use(offered()));
+    }
+
+    public @Nullable String reportLost() {
+        return tell("ownkey.sent", changing.reportLost(Optional.of(offered())));
+    }
+
+    public @Nullable String giveUp() {
+        return tell("ownkey.sign-now", changing.giveUp());
+    }
+
+    public @Nullable String veto() {
+        return tell("ownkey.sign-now", changing.veto());
+    }
+
+    private ChangingOwnKey.OfferedKey offered() {
+        return new ChangingOwnKey.OfferedKey(shell.parameter("publicKey"), shell.parameter("proof"));
+    }
+
+    private @Nullable String tell(String done, ChangingOwnKey.Outcome outcome) {
+        return switch (outcome) {
+            case ChangingOwnKey.Accepted accepted -> shell.go("ownkey", done);
+            case ChangingOwnKey.NotChanged not -> shell.refuse(not.fault().in(shell.text()));
+        };
+    }
+}
