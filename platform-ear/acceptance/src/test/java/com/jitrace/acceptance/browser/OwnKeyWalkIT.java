@@ -159,8 +159,10 @@ class OwnKeyWalkIT {
                         .request()
                         .get(site.url() + "/trust/jitrace-checker.mjs")
                         .body());
-        OfflineVerifier.Checked checked = new OfflineVerifier(folder)
-                .node("jitrace-checker.mjs", "export", "--chain", String.valueOf(site.url()));
+        String chain =
+                program.get("/chain/genesis").getAsJsonObject().get("chainId").getAsString();
+        OfflineVerifier.Checked checked =
+                new OfflineVerifier(folder).node("jitrace-checker.mjs", "export", "--chain", chain);
         System.out.print(checked.said());
         assertThat(checked.exit()).isZero();
     }

@@ -35,7 +35,7 @@ public class CodeOrderRows {
     /**
      * A batch with the state of its order.
      *
-     * @param state running (the job), waiting (for the chain), final, refused, cancelled or failed
+     * @param state running (the job), waiting (for the chain or, with advice, for the brand's own key), final, refused, cancelled or failed
      * @param advice what to do about a refusal or failure, or ""
      * @param done codes hashed so far, while the job runs
      */
@@ -84,7 +84,7 @@ public class CodeOrderRows {
                 batch.count(),
                 batch.orderedAt(),
                 state,
-                shell.say("codes.state." + state),
+                shell.say(state.equals("waiting") && !advice.isEmpty() ? "codes.state.held" : "codes.state." + state),
                 advice,
                 job == null ? 0 : job.done());
     }
