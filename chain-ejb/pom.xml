@@ -82,6 +82,49 @@
           </execution>
         </executions>
       </plugin>
+      <!-- target/jitrace-checker.jar: what checking needs, in one file without RocksDB and Ratis -->
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>checker</id>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <outputFile>${project.build.directory}/jitrace-checker.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet><includes><include>org.bouncycastle:*</include><include>software.amazon.cryptools:*</include></includes></artifactSet>
+              <filters>
+                <filter>
+                  <artifact>com.jitrace:*</artifact>
+                  <excludes><exclude>META-INF/**</exclude><exclude>**/adapter/**</exclude><exclude>**/wiring/**</exclude><exclude>**/tls/**</exclude></excludes>
+                </filter>
+                <filter>
+                  <!-- Ed25519 and what it uses -->
+                  <artifact>org.bouncycastle:*</artifact>
+                  <includes>
+                    <include>META-INF/LICENSE.md</include>
+                    <include>org/bouncycastle/math/ec/rfc*/*</include>
+                    <include>org/bouncycastle/math/raw/*</include>
+                    <include>org/bouncycastle/crypto/*</include>
+                    <include>org/bouncycastle/crypto/digests/*</include>
+                    <include>org/bouncycastle/crypto/params/D*</include>
+                    <include>org/bouncycastle/util/*</include>
+                    <include>org/bouncycastle/util/encoders/*</include>
+                  </includes>
+                </filter>
+                <filter><artifact>software.amazon.cryptools:*</artifact><includes><include>com/**</include></includes></filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>com.jitrace.chain.cli.Checker</mainClass>
+                  <manifestEntries><Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access></manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -3,6 +3,7 @@ package com.jitrace.chain.cli;
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.BlockValidation;
 import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.ledger.State;
@@ -30,8 +31,13 @@ final class Ahead implements AutoCloseable {
     private static final int BLOCKS_MAX = 16;
     private static final int KEYS_MAX = 10_000;
 
-    /** A block as the source claims it, and those of its batches that could be opened. */
-    record Prepared(Source.Claim claim, Optional<Certificate> certificate, List<byte[]> leaves, Deque<Opened> batches) {
+    /** A block as the source claims it, the set whose quorum was found to have signed, and the batches that could be opened. */
+    record Prepared(
+            Source.Claim claim,
+            Optional<Certificate> certificate,
+            Optional<ValidatorSet> certifiers,
+            List<byte[]> leaves,
+            Deque<Opened> batches) {
         /** The next batch of the block, from the prepared ones if it is there. */
         OpenedBatch.Opening open(List<byte[]> all, int at, String chainId) {
             Opened next = batches.poll();
@@ -60,13 +66,13 @@ final class Ahead implements AutoCloseable {
         this.next = fromHeight;
     }
 
-    /** The next block in ascending order; empty at the end. */
-    Optional<Prepared> next() throws IOException {
+    /** The next block in ascending order; empty at the end. Coming certificates are tried with the present validators. */
+    Optional<Prepared> next(ValidatorSet present) throws IOException {
         while (!ended && coming.size() < BLOCKS_MAX) {
             List<Source.Claim> claims = source.blocks(next);
             next += claims.size();
             ended = claims.isEmpty();
-            claims.forEach(claim -> coming.add(workers.submit(() -> prepare(claim))));
+            claims.forEach(claim -> coming.add(workers.submit(() -> prepare(claim, present))));
         }
         if (coming.isEmpty()) {
             return Optional.empty();
@@ -81,14 +87,16 @@ final class Ahead implements AutoCloseable {
         }
     }
 
-    private Prepared prepare(Source.Claim claim) {
+    private Prepared prepare(Source.Claim claim, ValidatorSet present) {
         Optional<Certificate> certificate = Certificate.parse(claim.certificate());
+        Optional<ValidatorSet> certifiers =
+                certificate.filter(note -> note.certifiedBy(present)).map(note -> present);
         Deque<Opened> opened = new ArrayDeque<>();
         List<byte[]> leaves;
         try {
             leaves = BlockBody.decode(claim.body());
         } catch (Malformed e) {
-            return new Prepared(claim, certificate, List.of(), opened);
+            return new Prepared(claim, certificate, certifiers, List.of(), opened);
         }
         try {
             for (int at = 0; at < leaves.size() - 1; ) {
@@ -102,9 +110,9 @@ final class Ahead implements AutoCloseable {
             }
         } catch (Malformed e) {
             // applying the block will report what is wrong with this batch
-            return new Prepared(claim, certificate, leaves, opened);
+            return new Prepared(claim, certificate, certifiers, leaves, opened);
         }
-        return new Prepared(claim, certificate, leaves, opened);
+        return new Prepared(claim, certificate, certifiers, leaves, opened);
     }
 
     /**

@@ -18,6 +18,7 @@ import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.chain.merkle.Opening;
+import com.jitrace.chain.proof.Signers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,11 +46,10 @@ final class DossierCheck {
      * The result for a valid dossier.
      *
      * @param of the item
-     * @param size of the log that was signed
-     * @param signers number of validators that signed it
+     * @param checkpoint of the log that has the entries
      */
     record Sound(
-            String of, String chainId, int files, int entries, int records, int documents, long size, int signers) {}
+            String of, String chainId, int files, int entries, int records, int documents, Signers.Signed checkpoint) {}
 
     private final Dossier pack;
     private final Set<String> named = new HashSet<>();
@@ -82,8 +82,7 @@ final class DossierCheck {
                 entries.size(),
                 records,
                 documents,
-                certificate.checkpoint().size(),
-                certificate.signers(signers).size());
+                new Signers.Signed(certificate, signers));
     }
 
     /** The manifest must list every file except itself and its hash exactly once, with length and hash. */

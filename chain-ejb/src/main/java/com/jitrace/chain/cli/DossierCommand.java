@@ -1,7 +1,11 @@
 package com.jitrace.chain.cli;
 
+import com.jitrace.chain.proof.NotProved;
+import com.jitrace.chain.proof.Signers;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -28,13 +32,14 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
 
     int run() {
         try {
-            Optional<ExportCheck.Sound> export = ExportCheck.of(zip);
-            if (export.isPresent()) {
-                report(export.get());
+            if (ExportCheck.isExport(zip)) {
+                try (FileSystem files = FileSystems.newFileSystem(zip)) {
+                    report(new ExportCheck(new FolderFiles(files.getPath("/"))));
+                }
             } else {
                 report(new DossierCheck(Dossier.read(zip)).check());
             }
-        } catch (Dossier.Wrong e) {
+        } catch (Dossier.Wrong | NotProved e) {
             out.println("refused: " + e.getMessage());
             return VerifyCommand.CORRUPT;
         } catch (IOException e) {
@@ -54,20 +59,25 @@ record DossierCommand(Path zip, Optional<String> genesis, PrintStream out) {
         out.println("chain " + chainId);
     }
 
-    private void report(ExportCheck.Sound sound) throws Dossier.Wrong {
-        reportChain(sound.chainId());
-        out.println("sound: an export with " + sound.proofs() + " proofs, each to a log that a quorum signed");
+    private void report(ExportCheck export) throws Dossier.Wrong, IOException {
+        long proofs = export.proofs();
+        reportChain(export.signers().genesis().chainId());
+        out.println("sound: an export with " + proofs + " proofs, each to a log that a quorum signed");
+        export.signers().newest().ifPresent(last -> out.println(last.summary()));
         out.println("not proved: its tables, codes and files, and that no entry was left out");
     }
 
     private void report(DossierCheck.Sound sound) throws Dossier.Wrong {
         reportChain(sound.chainId());
+        Signers.Signed signed = sound.checkpoint();
         out.println("sound: the pack of " + sound.of() + ", " + sound.files() + " files as the manifest names them");
-        out.println("proved: " + sound.entries() + " entries are in the log of " + sound.size() + " leaves that "
-                + sound.signers() + " validators signed, a quorum of the genesis or of its successors");
+        out.println("proved: " + sound.entries() + " entries are in the log of " + signed.size() + " leaves that "
+                + signed.certificate().signers(signed.set()).size()
+                + " validators signed, a quorum of the genesis or of its successors");
         out.println("proved: " + sound.records()
                 + " records are the ones that these entries name; what is sealed in them" + " is fixed and not shown");
         out.println("proved: " + sound.documents() + " documents are the ones that entries, records or documents name");
+        out.println(signed.summary());
         out.println("not proved: that no entry, record or document was left out, and that the thing in hand is the one"
                 + " its code was made for");
     }

@@ -1,99 +1,166 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.checkpoint.Certificate;
-import com.jitrace.chain.checkpoint.CheckpointText;
+import static com.jitrace.chain.proof.JsonParts.child;
+import static com.jitrace.chain.proof.NotProved.require;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.epoch.Succession;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.LogFrontier;
+import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.proof.NotProved;
+import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.SiteCheck;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Verifies the proofs in an organisation's export offline, line by line, because it can be larger than the memory. */
+/** Verifies an organisation's export offline, line by line, because it can be larger than the memory. Its proofs come first. */
 final class ExportCheck {
-    private static final String GENESIS = "proofs/genesis.json";
-    private static final int DOCUMENT_BYTES_MAX = 16 << 20;
+    static final String GENESIS = "/proofs/genesis.json";
+    private static final String SUCCESSION = "/proofs/succession.json";
+    private static final String PASSPORTS = "/site-passports.txt";
 
-    record Sound(String chainId, long proofs) {}
+    private final FolderFiles export;
+    private final Signers signers;
+    private final Map<String, CanonicalJson> issuesByRef = new HashMap<>();
+    private final Map<String, String> productsByGtin = new HashMap<>();
 
-    private final ZipFile zip;
-    private final Genesis genesis;
-    private final List<ValidatorSet> sets;
-    private String lastNote = "";
-
-    private ExportCheck(ZipFile zip) throws IOException, Dossier.Wrong {
-        this.zip = zip;
-        String succession = "proofs/succession.json";
-        Dossier documents = new Dossier(new TreeMap<>(Map.of(
-                GENESIS,
-                open(zip, GENESIS).readNBytes(DOCUMENT_BYTES_MAX),
-                succession,
-                open(zip, succession).readNBytes(DOCUMENT_BYTES_MAX))));
-        Genesis first = documents.read(GENESIS, Genesis::parse);
-        this.genesis = first;
-        this.sets = documents.read(succession, bytes -> Succession.parse(bytes).sets(first));
+    ExportCheck(FolderFiles export) throws IOException {
+        this.export = export;
+        Genesis genesis = NotProved.at(GENESIS.substring(1), () -> Genesis.parse(export.read(GENESIS)));
+        this.signers = NotProved.at(
+                SUCCESSION.substring(1),
+                () -> new Signers(
+                        genesis,
+                        Succession.parse(export.find(SUCCESSION).orElseThrow(() -> new NotProved("it is not there")))));
     }
 
-    /** Empty if the ZIP is no export. Throws at the first line that is wrong. */
-    static Optional<Sound> of(Path file) throws IOException, Dossier.Wrong {
+    /** Refuses an export with two files of one name, because programs differ in which one they unpack. */
+    static boolean isExport(Path file) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile())) {
-            if (zip.getEntry(GENESIS) == null || zip.getEntry("manifest.json") != null) {
-                return Optional.empty();
+            if (zip.getEntry(GENESIS.substring(1)) == null || zip.getEntry("manifest.json") != null) {
+                return false;
             }
-            ExportCheck check = new ExportCheck(zip);
-            return Optional.of(new Sound(
-                    check.genesis.chainId(), check.lines("proofs/signed.jsonl") + check.lines("proofs/told.jsonl")));
+            require(zip.stream().map(ZipEntry::getName).distinct().count() == zip.size(), "a file is in the ZIP twice");
+            return true;
         }
     }
 
-    /** The stream is closed with the ZIP. */
-    private static InputStream open(ZipFile zip, String name) throws IOException, Dossier.Wrong {
-        ZipEntry entry = zip.getEntry(name);
-        if (entry == null) {
-            throw new Dossier.Wrong(name, "it is not there");
-        }
-        return zip.getInputStream(entry);
+    Signers signers() {
+        return signers;
     }
 
-    private long lines(String name) throws IOException, Dossier.Wrong {
-        BufferedReader lines = new BufferedReader(new InputStreamReader(open(zip, name), StandardCharsets.UTF_8));
-        long count = 0;
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            count++;
-            try {
-                check(CanonicalJson.parse(line.getBytes(StandardCharsets.UTF_8)));
-            } catch (Malformed | IllegalArgumentException | IllegalStateException e) {
-                throw new Dossier.Wrong(name + ", line " + count, String.valueOf(e.getMessage()));
+    /** Returns their number, as the other checks do. */
+    long proofs() throws IOException {
+        return eachLine("/proofs/signed.jsonl", this::proof) + eachLine("/proofs/told.jsonl", this::proof);
+    }
+
+    private void proof(String line) {
+        CanonicalJson leaf = signers.included(CanonicalJson.parse(line.getBytes(UTF_8)));
+        if (leaf.text("t").equals("issue")) {
+            issuesByRef.put(child(leaf, "body").text("batch"), child(leaf, "body"));
+        }
+    }
+
+    /** The codes and salts of each batch must give the root that was issued. With a site, each code must have a proved record there. */
+    long codes(Optional<SiteCheck> site) throws IOException {
+        long codes = 0;
+        for (String name : export.names("/codes", "\\w+\\.csv")) {
+            String ref = name.replace(".csv", "");
+            codes += NotProved.at("codes/" + name, () -> batch(ref, site));
+        }
+        return codes;
+    }
+
+    private long batch(String ref, Optional<SiteCheck> site) throws IOException {
+        CanonicalJson issue = Optional.ofNullable(issuesByRef.get(ref))
+                .orElseThrow(() -> new NotProved("no entry issues this batch"));
+        LogFrontier tree = LogFrontier.EMPTY;
+        try (BufferedReader rows = export.lines("/codes/" + ref + ".csv");
+                BufferedReader salts = export.lines("/codes/" + ref + ".salts")) {
+            for (Iterator<String> each =
+                            rows.lines().skip(1).filter(row -> !row.isEmpty()).iterator();
+                    each.hasNext(); ) {
+                String[] cells = each.next().split(",", -1);
+                require(
+                        cells.length > 2 && cells[0].equals(String.valueOf(tree.size())),
+                        "item " + tree.size() + " is missing");
+                Label label = new Label(cells[1], cells[2]);
+                tree = tree.append(
+                        List.of(label.leaf(Objects.requireNonNullElse(salts.readLine(), ""))),
+                        (level, index, hash) -> {});
+                productsByGtin.put(label.gtin(), issue.text("product"));
+                if (site.isPresent()) {
+                    NotProved.at(label.code(), () -> site.get().item(label));
+                }
             }
         }
-        return count;
+        require(tree.root().hex().equals(issue.text("root")), "these are not the codes and salts that were issued");
+        return tree.size();
     }
 
-    private void check(CanonicalJson line) {
-        String note = line.text("checkpoint");
-        CheckpointText signed = Certificate.parse(note)
-                .filter(one -> one.checkpoint().origin().equals(genesis.origin()))
-                .filter(one -> note.equals(lastNote) || sets.stream().anyMatch(one::certifiedBy))
-                .orElseThrow(() -> new IllegalArgumentException("no quorum of this chain signed its checkpoint"))
-                .checkpoint();
-        lastNote = note;
-        Hash leaf = LogTree.leafHash(line.text("leaf").getBytes(StandardCharsets.UTF_8));
-        if (!LogTree.includes(
-                signed.root(), signed.size(), line.whole("index"), leaf, Hash.split(line.text("inclusion")))) {
-            throw new IllegalArgumentException("its leaf is not in the log that was signed");
+    /** The site's passports of models and lots; call it after {@link #codes}. */
+    long passports(SiteCheck site) throws IOException {
+        return eachLine(PASSPORTS, line -> {
+            String[] name = line.split("/", 2);
+            require(name.length == 2, "no GTIN and lot");
+            site.goods(name[0], name[1], Optional.ofNullable(productsByGtin.get(name[0])));
+        });
+    }
+
+    /** Pictures and documents are named by their hashes. */
+    long files() throws IOException {
+        long files = 0;
+        for (String folder : List.of("/files/", "/site/static/")) {
+            for (String name : export.names(folder, "[0-9a-f]{64}\\..*")) {
+                require(name.startsWith(sha256(export.at(folder + name))), folder + name + " has another hash");
+                files++;
+            }
+        }
+        return files;
+    }
+
+    private static String sha256(Path file) throws IOException {
+        try (DigestInputStream in =
+                new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("a JDK without SHA-256", e);
+        }
+    }
+
+    private interface LineCheck {
+        void check(String line) throws IOException;
+    }
+
+    private long eachLine(String path, LineCheck check) throws IOException {
+        try (BufferedReader lines = export.lines(path)) {
+            long count = 0;
+            for (String next = lines.readLine(); next != null; next = lines.readLine()) {
+                String line = next;
+                NotProved.at(path.substring(1) + ", line " + ++count, () -> {
+                    check.check(line);
+                    return line;
+                });
+            }
+            return count;
         }
     }
 }

@@ -7,10 +7,12 @@ import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.epoch.Epochs;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.validator.Watermark;
 import com.jitrace.chain.wiring.ChainFolder;
 import com.jitrace.chain.wiring.NewMember;
@@ -159,10 +161,13 @@ final class FolderSource implements Source {
     }
 
     @Override
-    public List<String> wrongState(RocksState replayed, Progress progress) {
+    public List<String> wrongState(StateStore replayed, Progress progress) {
+        if (!(replayed instanceof RocksState onDisk)) {
+            throw new IllegalArgumentException("a stored state is compared with a replay on disk");
+        }
         try {
             return state.orElseThrow()
-                    .differences(replayed, PLACES_MAX, keys -> progress.also("comparing the state, keys", keys));
+                    .differences(onDisk, PLACES_MAX, keys -> progress.also("comparing the state, keys", keys));
         } catch (StateAudit.Damaged e) {
             return List.of(String.valueOf(e.getMessage()));
         }
@@ -173,7 +178,7 @@ final class FolderSource implements Source {
      * peers and no certificate above it contains this node's signature.
      */
     @Override
-    public Optional<String> wrongBeside(Tip tip, RocksState replayed, Progress progress) throws IOException {
+    public Optional<String> wrongBeside(Tip tip, StateStore replayed, Progress progress) throws IOException {
         Path file = folder.resolve("watermark");
         if (!Files.exists(file)) {
             return tip.height() == 0 ? Optional.empty() : Optional.of("watermark: there is none");
@@ -190,7 +195,7 @@ final class FolderSource implements Source {
         }
     }
 
-    private Optional<String> beside(Watermark mark, Tip tip, RocksState replayed) throws IOException {
+    private Optional<String> beside(Watermark mark, Tip tip, StateStore replayed) throws IOException {
         Optional<String> misfit = Optional.of("the blocks up to height " + tip.height());
         if (mark.height() > tip.height()) {
             return mark.height() == tip.height() + 1 && blocks.height() == mark.height() ? Optional.empty() : misfit;
@@ -204,7 +209,7 @@ final class FolderSource implements Source {
     }
 
     /** The watermark of a node that signed this block last. */
-    private Watermark at(long height, Tip tip, RocksState replayed) {
+    private Watermark at(long height, Tip tip, StateStore replayed) {
         if (height == 0) {
             return Watermark.NONE;
         }

@@ -1,9 +1,9 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.rocksdb.RocksState;
 import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.epoch.Epochs;
+import com.jitrace.chain.node.StateStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ interface Source extends AutoCloseable {
     }
 
     /** The places where the stored state differs from the state that the blocks up to {@link #stateHeight} produce. */
-    default List<String> wrongState(RocksState replayed, Progress progress) throws IOException {
+    default List<String> wrongState(StateStore replayed, Progress progress) throws IOException {
         return List.of();
     }
 
@@ -47,7 +47,7 @@ interface Source extends AutoCloseable {
     }
 
     /** The first tile, entry bundle or watermark that contradicts the blocks; empty if none does. */
-    Optional<String> wrongBeside(Tip tip, RocksState replayed, Progress progress) throws IOException;
+    Optional<String> wrongBeside(Tip tip, StateStore replayed, Progress progress) throws IOException;
 
     @Override
     default void close() throws IOException {

@@ -1,12 +1,12 @@
 package com.jitrace.chain.cli;
 
 import com.jitrace.chain.adapter.http.ReadAccess;
-import com.jitrace.chain.adapter.rocksdb.RocksState;
 import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.epoch.EpochDocument;
@@ -14,9 +14,13 @@ import com.jitrace.chain.epoch.Epochs;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.node.StateStore;
+import com.jitrace.chain.proof.FileSet;
+import com.jitrace.chain.proof.TiledLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,7 +39,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /** The read interface of a node. */
-final class UrlSource implements Source {
+final class UrlSource implements Source, FileSet {
     /** For the connection, the head of an answer, and each piece of its body. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -54,11 +58,28 @@ final class UrlSource implements Source {
     private final Optional<String> token;
 
     UrlSource(String base) {
-        this(base, TIMEOUT, System.getenv().getOrDefault("JITRACE_CHAIN_TOKENS", ""));
+        this(base, TIMEOUT, tokens());
+    }
+
+    /** Follows no redirect, so that a site cannot let the operator answer in its name. */
+    static UrlSource direct(String base) {
+        return new UrlSource(base, TIMEOUT, tokens(), HttpClient.Redirect.NEVER);
+    }
+
+    static boolean isAddress(String place) {
+        return place.startsWith("http://") || place.startsWith("https://");
+    }
+
+    private static String tokens() {
+        return System.getenv().getOrDefault("JITRACE_CHAIN_TOKENS", "");
     }
 
     /** @param tokens {@code address=token} with blanks between them; a node gets only its own */
     UrlSource(String base, Duration timeout, String tokens) {
+        this(base, timeout, tokens, HttpClient.Redirect.NORMAL);
+    }
+
+    private UrlSource(String base, Duration timeout, String tokens, HttpClient.Redirect redirects) {
         this.base = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
         this.timeout = timeout;
         this.token = Pattern.compile("(?:^|\\s)" + Pattern.quote(this.base) + "/?=(\\S+)")
@@ -67,12 +88,14 @@ final class UrlSource implements Source {
                 .map(found -> found.group(1))
                 .findFirst();
         this.client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(timeout)
-                .followRedirects(token.isPresent() ? HttpClient.Redirect.NEVER : HttpClient.Redirect.NORMAL)
+                .followRedirects(token.isPresent() ? HttpClient.Redirect.NEVER : redirects)
                 .build();
     }
 
-    private Optional<byte[]> get(String path) throws IOException {
+    @Override
+    public Optional<byte[]> find(String path) throws IOException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(base + path)).timeout(timeout);
         token.ifPresent(own -> request.header(ReadAccess.TOKEN_HEADER, own));
@@ -82,7 +105,7 @@ final class UrlSource implements Source {
                         client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
                 try (InputStream body = response.body()) {
                     if (response.statusCode() == OK) {
-                        return Optional.of(read(body, path));
+                        return Optional.of(content(body, path));
                     } else if (response.statusCode() == NOT_FOUND) {
                         return Optional.empty();
                     } else if (response.statusCode() == FORBIDDEN) {
@@ -95,6 +118,8 @@ final class UrlSource implements Source {
                 }
                 TimeUnit.SECONDS.sleep(secondsToWait(response));
             }
+        } catch (ConnectException e) {
+            throw new IOException("no connection to " + base, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -109,7 +134,7 @@ final class UrlSource implements Source {
                 .orElse(1L);
     }
 
-    private byte[] read(InputStream body, String path) throws IOException, InterruptedException {
+    private byte[] content(InputStream body, String path) throws IOException, InterruptedException {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         byte[] piece = piece(body, path);
         while (piece.length > 0) {
@@ -136,13 +161,9 @@ final class UrlSource implements Source {
         }
     }
 
-    private byte[] required(String path) throws IOException {
-        return get(path).orElseThrow(() -> new IOException(path + " is not there"));
-    }
-
     @Override
     public Genesis genesis() throws IOException {
-        CanonicalJson answer = CanonicalJson.parse(required("/chain/genesis"));
+        CanonicalJson answer = CanonicalJson.parse(read("/chain/genesis"));
         if (answer.get("genesis").orElse(CanonicalJson.EMPTY) instanceof CanonicalJson genesis) {
             return Genesis.parse(genesis.canonical());
         }
@@ -151,7 +172,7 @@ final class UrlSource implements Source {
 
     @Override
     public Epochs epochs() throws IOException {
-        Optional<CanonicalJson> answer = get("/chain/epochs").map(CanonicalJson::parse);
+        Optional<CanonicalJson> answer = find("/chain/epochs").map(CanonicalJson::parse);
         List<EpochDocument> documents = new ArrayList<>();
         if (answer.flatMap(a -> a.get("epochs")).orElse(CanonicalJson.EMPTY) instanceof Json.Array array) {
             for (Json element : array.values()) {
@@ -167,7 +188,7 @@ final class UrlSource implements Source {
 
     @Override
     public List<Claim> blocks(long fromHeight) throws IOException {
-        CanonicalJson answer = CanonicalJson.parse(required("/chain/blocks?from=" + fromHeight));
+        CanonicalJson answer = CanonicalJson.parse(read("/chain/blocks?from=" + fromHeight));
         List<Claim> claims = new ArrayList<>();
         try {
             if (answer.get("blocks").orElse(CanonicalJson.EMPTY) instanceof Json.Array array) {
@@ -184,12 +205,12 @@ final class UrlSource implements Source {
 
     @Override
     public Optional<String> checkpoint() throws IOException {
-        return get("/chain/checkpoint").map(note -> new String(note, StandardCharsets.UTF_8));
+        return find("/chain/checkpoint").map(note -> new String(note, StandardCharsets.UTF_8));
     }
 
     /** Compares every tile and every entry bundle up to the published checkpoint. */
     @Override
-    public Optional<String> wrongBeside(Tip tip, RocksState replayed, Progress progress) throws IOException {
+    public Optional<String> wrongBeside(Tip tip, StateStore replayed, Progress progress) throws IOException {
         long size = checkpoint()
                 .flatMap(Certificate::parse)
                 .map(c -> Math.min(c.checkpoint().size(), tip.log().size()))
@@ -217,12 +238,12 @@ final class UrlSource implements Source {
     }
 
     private Optional<String> wrong(int level, long tile, int width, byte[] expected) throws IOException {
-        String path = "/chain/tile/" + level + "/" + name(tile, width);
-        if (!Arrays.equals(get(path).orElse(new byte[0]), expected)) {
+        String path = "/chain/tile/" + level + "/" + TiledLog.name(tile, width);
+        if (!Arrays.equals(find(path).orElse(new byte[0]), expected)) {
             return Optional.of("tile " + path);
         }
-        String bundle = "/chain/tile/entries/" + name(tile, width);
-        return level == 0 && !Arrays.equals(hashes(get(bundle).orElse(new byte[0])), expected)
+        String bundle = "/chain/tile/entries/" + TiledLog.name(tile, width);
+        return level == 0 && !Arrays.equals(hashes(find(bundle).orElse(new byte[0])), expected)
                 ? Optional.of("entry bundle " + bundle)
                 : Optional.empty();
     }
@@ -239,14 +260,5 @@ final class UrlSource implements Source {
         } catch (Malformed e) {
             return new byte[0];
         }
-    }
-
-    /** The path of a tile (C2SP tlog-tiles): three digits per element, all but the last with an x; then the width of a partial tile. */
-    private static String name(long tile, int width) {
-        String name = "%03d".formatted(tile % 1000);
-        for (long rest = tile / 1000; rest > 0; rest /= 1000) {
-            name = "x%03d/".formatted(rest % 1000) + name;
-        }
-        return width < Tiles.WIDTH ? name + ".p/" + width : name;
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.rocksdb.RocksState;
 import com.jitrace.chain.block.BlockValidation;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.block.Tip;
@@ -12,9 +11,10 @@ import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.ledger.Overlay;
 import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.node.StateStore;
+import com.jitrace.chain.proof.Signers;
 import com.jitrace.chain.signing.OpenedBatch;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class Verification {
     private final Workplace workplace;
     private final Progress progress;
     private final Genesis genesis;
-    private final RocksState store;
+    private final StateStore store;
     private final Ledger ledger;
     /** The validator sets by the size of the log from which on they sign. */
     private final NavigableMap<Long, ValidatorSet> sets = new TreeMap<>();
@@ -95,10 +95,7 @@ final class Verification {
         }
         if (store.tip().isEmpty()) {
             tip = Tip.before(genesis);
-            Overlay start = new Overlay(store.state());
-            Ledger.begin(start, genesis);
-            start.seal();
-            store.begin(tip, start);
+            begin(store, genesis);
             workplace.keep(genesis.chainId(), Optional.empty());
         }
         sets.put(0L, ledger.voting(store.state(), tip.height() + 1).set());
@@ -109,6 +106,14 @@ final class Verification {
                         .map(c -> c.checkpoint().size())
                         .orElse(0L));
         return stateIfDue();
+    }
+
+    /** Writes the state before the first block. */
+    static void begin(StateStore store, Genesis genesis) {
+        Overlay start = new Overlay(store.state());
+        Ledger.begin(start, genesis);
+        start.seal();
+        store.begin(Tip.before(genesis), start);
     }
 
     private Optional<Result> contradiction() throws IOException {
@@ -152,7 +157,9 @@ final class Verification {
     private Optional<Result> blocks() throws IOException {
         try (Ahead ahead = new Ahead(source, genesis.chainId(), store.state(), tip.height() + 1)) {
             BlockValidation succession = succession();
-            for (Optional<Ahead.Prepared> next = ahead.next(); next.isPresent(); next = ahead.next()) {
+            for (Optional<Ahead.Prepared> next = ahead.next(sets.lastEntry().getValue());
+                    next.isPresent();
+                    next = ahead.next(sets.lastEntry().getValue())) {
                 Optional<Result> fault = judge(succession, next.get()).or(this::stateIfDue);
                 if (fault.isPresent()) {
                     return fault;
@@ -191,7 +198,8 @@ final class Verification {
         }
         Executed block = ((BlockValidation.Valid) result).block();
         boolean certified = next.certificate()
-                .filter(c -> c.checkpoint().equals(text(block.tip())) && (c.certifiedBy(set) || c.certifiedBy(named)))
+                .filter(c -> c.checkpoint().equals(text(block.tip()))
+                        && (next.certifiers().equals(Optional.of(set)) || c.certifiedBy(set) || c.certifiedBy(named)))
                 .isPresent();
         if (!certified) {
             return next.certificate()
@@ -208,14 +216,8 @@ final class Verification {
 
     /** The last verified checkpoint and who signed it, to compare with what others have seen; empty before the first block. */
     Optional<String> lastCheckpoint() {
-        return lastNote.flatMap(Certificate::parse).map(last -> {
-            ValidatorSet set = set(last.checkpoint().size());
-            List<String> signers = last.signers(set).stream().sorted().toList();
-            return "size " + last.checkpoint().size() + ", root "
-                    + Base64.getEncoder()
-                            .encodeToString(last.checkpoint().root().bytes()) + ", signed by " + signers.size() + " of "
-                    + set.validators().size() + ": " + String.join(", ", signers);
-        });
+        return lastNote.flatMap(Certificate::parse)
+                .map(last -> new Signers.Signed(last, set(last.checkpoint().size())).summary());
     }
 
     private CheckpointText text(Tip of) {

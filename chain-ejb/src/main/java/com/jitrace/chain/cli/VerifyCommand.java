@@ -80,9 +80,7 @@ record VerifyCommand(
     }
 
     static Source source(String place) throws IOException {
-        return place.startsWith("http://") || place.startsWith("https://")
-                ? new UrlSource(place)
-                : new FolderSource(Path.of(place));
+        return UrlSource.isAddress(place) ? new UrlSource(place) : new FolderSource(Path.of(place));
     }
 
     private int report(Verification verification, Verification.Result result) {

@@ -3,13 +3,13 @@ package com.jitrace.chain.cli;
 import com.jitrace.chain.adapter.rocksdb.RocksState;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.node.MemoryState;
+import com.jitrace.chain.node.StateStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The folder in which a verification replays the state, so that memory stays limited. A kept folder contains {@code state/} and {@code
@@ -18,24 +18,33 @@ import java.util.stream.Stream;
 final class Workplace implements AutoCloseable {
     private static final String FILE = "verified.json";
 
-    private final Path folder;
-    private final boolean kept;
-    private final RocksState state;
+    /** Where the last certificate is kept. */
+    private final Optional<Path> file;
 
-    private Workplace(Path folder, boolean kept) throws IOException {
-        this.folder = folder;
-        this.kept = kept;
-        this.state = RocksState.open(folder.resolve("state"));
+    private final Optional<Path> temporary;
+    private final StateStore state;
+
+    private Workplace(StateStore state, Optional<Path> file, Optional<Path> temporary) {
+        this.state = state;
+        this.file = file;
+        this.temporary = temporary;
+    }
+
+    /** Needs neither a folder nor RocksDB, but heap for the whole state. */
+    static Workplace inMemory() {
+        return new Workplace(new MemoryState(), Optional.empty(), Optional.empty());
     }
 
     static Workplace temporary() throws IOException {
-        return new Workplace(Files.createTempDirectory("jitrace-verify"), false);
+        Path folder = Files.createTempDirectory("jitrace-verify");
+        return new Workplace(RocksState.open(folder.resolve("state")), Optional.empty(), Optional.of(folder));
     }
 
     /** Opens a folder of an earlier run for this chain, or creates one; throws an IOException if it belongs to another chain. */
     static Workplace kept(Path folder, String chainId) throws IOException {
         Files.createDirectories(folder);
-        Workplace workplace = new Workplace(folder, true);
+        Workplace workplace = new Workplace(
+                RocksState.open(folder.resolve("state")), Optional.of(folder.resolve(FILE)), Optional.empty());
         Optional<CanonicalJson> written = workplace.written();
         if (written.isPresent() && !written.get().text("chain").equals(chainId)) {
             workplace.close();
@@ -49,15 +58,17 @@ final class Workplace implements AutoCloseable {
     }
 
     private Optional<CanonicalJson> written() throws IOException {
-        Path file = folder.resolve(FILE);
+        if (file.filter(Files::exists).isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            return Files.exists(file) ? Optional.of(CanonicalJson.parse(Files.readAllBytes(file))) : Optional.empty();
+            return Optional.of(CanonicalJson.parse(Files.readAllBytes(file.get())));
         } catch (Malformed e) {
-            throw new IOException(file + " is damaged, delete the folder to begin anew: " + e.getMessage(), e);
+            throw new IOException(file.get() + " is damaged, delete the folder to begin anew: " + e.getMessage(), e);
         }
     }
 
-    RocksState state() {
+    StateStore state() {
         return state;
     }
 
@@ -68,27 +79,23 @@ final class Workplace implements AutoCloseable {
 
     /** Stores the chain's id and the certificate of the last block in the state. */
     void keep(String chainId, Optional<String> note) throws IOException {
-        if (kept) {
-            Path next = folder.resolve(FILE + ".next");
+        if (file.isPresent()) {
+            Path next = file.get().resolveSibling(FILE + ".next");
             Files.write(
                     next,
                     CanonicalJson.EMPTY
                             .with("chain", chainId)
                             .withText("note", note)
                             .canonical());
-            Files.move(next, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(next, file.get(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     @Override
     public void close() throws IOException {
         state.close();
-        if (!kept) {
-            try (Stream<Path> all = Files.walk(folder)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
+        if (temporary.isPresent()) {
+            new FolderFiles(temporary.get()).delete();
         }
     }
 }

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A state in memory, for verifying a chain and for tests. */
@@ -35,6 +37,9 @@ public final class MemoryState implements StateStore {
         private final Map<String, CanonicalJson> pasts = new ConcurrentHashMap<>();
         private final Deque<String> pastsByAge = new ArrayDeque<>();
 
+        private final Queue<Map.Entry<Overlay.Nonce, Long>> noncesByEnd =
+                new PriorityQueue<>(Map.Entry.comparingByValue());
+
         private Contents copy() {
             Contents copy = new Contents();
             copy.values.putAll(values);
@@ -48,8 +53,16 @@ public final class MemoryState implements StateStore {
             nodes.putAll(changes.nodes());
             items.putAll(changes.items());
             nonces.putAll(changes.nonces());
+            changes.nonces().forEach((nonce, notAfter) -> noncesByEnd.add(Map.entry(nonce, notAfter)));
             changes.pasts().forEach((batchId, past) -> pasts.put(batchId, CanonicalJson.parse(past)));
             pastsByAge.addAll(changes.pasts().keySet());
+        }
+
+        private void forgetNoncesBefore(long time) {
+            while (!noncesByEnd.isEmpty() && noncesByEnd.element().getValue() < time) {
+                Map.Entry<Overlay.Nonce, Long> ended = noncesByEnd.remove();
+                nonces.remove(ended.getKey(), ended.getValue());
+            }
         }
 
         /** Forgets prior values that are too old for corrections. */
@@ -114,7 +127,7 @@ public final class MemoryState implements StateStore {
     @Override
     public synchronized void commit(Executed block) {
         contents.take(block.changes());
-        contents.nonces.values().removeIf(notAfter -> notAfter < block.header().time());
+        contents.forgetNoncesBefore(block.header().time());
         contents.forgetPastsBefore(block.header().time() - Limits.CORRECTION_AGE_MILLIS_MAX);
         block.tileHashes().forEach(t -> tiles.put(new TilePlace(t.level(), t.index()), t.hash()));
         block.batches()

@@ -6,7 +6,6 @@ import static com.jitrace.chain.ledger.World.party;
 import static com.jitrace.chain.ledger.World.publicKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.chain.adapter.rocksdb.RocksState;
 import com.jitrace.chain.block.BlockBuilder;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.block.Tip;
@@ -15,12 +14,14 @@ import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.SignatureLine;
 import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.ValidatorChange;
 import com.jitrace.chain.ledger.InForce;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.ledger.Overlay;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.MemoryState;
+import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.signing.OpenedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class ChangedSetTest {
         }
 
         @Override
-        public Optional<String> wrongBeside(Tip end, RocksState replayed, Progress progress) {
+        public Optional<String> wrongBeside(Tip end, StateStore replayed, Progress progress) {
             return Optional.empty();
         }
     }

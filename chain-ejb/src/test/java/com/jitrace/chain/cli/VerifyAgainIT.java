@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.adapter.http.LoneServer;
 import com.jitrace.chain.adapter.http.ReadInterface;
+import com.jitrace.chain.entry.Claim;
+import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.Settings;
 import java.io.ByteArrayOutputStream;
@@ -155,16 +157,13 @@ class VerifyAgainIT {
         }
 
         @Override
-        public List<String> wrongState(com.jitrace.chain.adapter.rocksdb.RocksState replayed, Progress progress) {
+        public List<String> wrongState(StateStore replayed, Progress progress) {
             return inner.wrongState(replayed, progress);
         }
 
         @Override
         public java.util.Optional<String> wrongBeside(
-                com.jitrace.chain.block.Tip tip,
-                com.jitrace.chain.adapter.rocksdb.RocksState replayed,
-                Progress progress)
-                throws IOException {
+                com.jitrace.chain.block.Tip tip, StateStore replayed, Progress progress) throws IOException {
             return inner.wrongBeside(tip, replayed, progress);
         }
     }

@@ -8,15 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.adapter.http.Answer;
 import com.jitrace.chain.adapter.http.LoneServer;
 import com.jitrace.chain.adapter.http.ReadInterface;
-import com.jitrace.chain.adapter.rocksdb.RocksState;
 import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.SignatureLine;
+import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.Node;
+import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.Operators;
 import com.jitrace.chain.signing.SecretKey;
@@ -254,7 +255,7 @@ class VerifyIT {
         }
 
         @Override
-        public Optional<String> wrongBeside(Tip tip, RocksState replayed, Progress progress) {
+        public Optional<String> wrongBeside(Tip tip, StateStore replayed, Progress progress) {
             return Optional.empty();
         }
     }

@@ -3,10 +3,12 @@ package com.jitrace.chain.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.jitrace.chain.proof.LooseJsonReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -151,7 +153,7 @@ class JsonTest {
             if (random.nextInt(20) == 0) {
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             }
-            Optional<CanonicalJson> expected = read(() -> LooseJsonReader.readCanonical(bytes));
+            Optional<CanonicalJson> expected = read(() -> readAndWrittenAgain(bytes));
             assertThat(read(() -> CanonicalJson.parse(bytes)))
                     .as(new String(bytes, StandardCharsets.UTF_8))
                     .isEqualTo(expected);
@@ -166,5 +168,13 @@ class JsonTest {
         } catch (Malformed e) {
             return Optional.empty();
         }
+    }
+
+    private static CanonicalJson readAndWrittenAgain(byte[] bytes) {
+        CanonicalJson object = LooseJsonReader.read(bytes, Limits.JSON_DEPTH_MAX);
+        if (!Arrays.equals(bytes, object.canonical())) {
+            throw Malformed.form("not in canonical form");
+        }
+        return object;
     }
 }

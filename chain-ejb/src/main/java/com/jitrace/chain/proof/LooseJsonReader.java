@@ -1,25 +1,38 @@
-package com.jitrace.chain.entry;
+package com.jitrace.chain.proof;
 
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A second JSON reader for tests. It parses leniently, writes the value in the form of RFC 8785 and compares the bytes. */
-final class LooseJsonReader {
+/** Reads the chain's JSON values in any order and spacing, as answers and saved files have them. A field that is there twice is refused. */
+public final class LooseJsonReader {
+    private static final int DEPTH_MAX = 16;
+    private static final int FIELDS_MAX = 10_000;
+
+    private final int depthMax;
     private final String text;
     private int at;
 
-    private LooseJsonReader(String text) {
+    private LooseJsonReader(String text, int depthMax) {
+        this.depthMax = depthMax;
         this.text = text;
     }
 
-    static CanonicalJson readCanonical(byte[] bytes) {
-        LooseJsonReader reader = new LooseJsonReader(utf8(bytes));
+    /** Throws {@link Malformed}. */
+    public static CanonicalJson read(byte[] bytes) {
+        return read(bytes, DEPTH_MAX);
+    }
+
+    public static CanonicalJson read(byte[] bytes, int depthMax) {
+        LooseJsonReader reader = new LooseJsonReader(utf8(bytes).replaceFirst("^\\x{FEFF}", ""), depthMax);
         Json value = reader.value(1);
         if (reader.at != reader.text.length()) {
             throw reader.wrong("the end");
@@ -27,9 +40,7 @@ final class LooseJsonReader {
         if (!(value instanceof CanonicalJson object)) {
             throw Malformed.form("not an object");
         }
-        if (!Arrays.equals(bytes, object.canonical())) {
-            throw Malformed.form("not in canonical form");
-        }
+
         return object;
     }
 
@@ -44,11 +55,18 @@ final class LooseJsonReader {
         }
     }
 
-    private Json value(int depth) {
-        if (depth > Limits.JSON_DEPTH_MAX && at < text.length() && (text.charAt(at) == '{' || text.charAt(at) == '[')) {
-            throw Malformed.form("deeper than " + Limits.JSON_DEPTH_MAX);
+    private void skipBlanks() {
+        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
+            at++;
         }
-        return switch (peek()) {
+    }
+
+    private Json value(int depth) {
+        skipBlanks();
+        if (depth > depthMax && at < text.length() && (text.charAt(at) == '{' || text.charAt(at) == '[')) {
+            throw Malformed.form("deeper than " + depthMax);
+        }
+        Json value = switch (peek()) {
             case '{' -> object(depth);
             case '[' -> array(depth);
             case '"' -> new Json.Text(string());
@@ -56,22 +74,29 @@ final class LooseJsonReader {
             case 'f' -> word("false", new Json.Flag(false));
             default -> number();
         };
+        skipBlanks();
+        return value;
     }
 
     private CanonicalJson object(int depth) {
         CanonicalJson fields = CanonicalJson.EMPTY;
         Set<String> names = new HashSet<>();
         expect('{');
+        skipBlanks();
         if (peek() == '}') {
             at++;
             return fields;
         }
         while (true) {
+            skipBlanks();
             String name = string();
+            skipBlanks();
             expect(':');
             fields = fields.with(name, value(depth + 1));
             if (!names.add(name)) {
                 throw Malformed.form("field twice: " + name);
+            } else if (names.size() > FIELDS_MAX) {
+                throw Malformed.limit("more than " + FIELDS_MAX + " fields");
             }
             if (peek() == '}') {
                 at++;
@@ -84,6 +109,7 @@ final class LooseJsonReader {
     private Json array(int depth) {
         List<Json> values = new ArrayList<>();
         expect('[');
+        skipBlanks();
         if (peek() == ']') {
             at++;
             return new Json.Array(values);
@@ -115,7 +141,7 @@ final class LooseJsonReader {
         while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
             at++;
         }
-        if (at == digits || at - digits > 16) {
+        if (at == digits || at - digits > 16 || (text.charAt(digits) == '0' && at - digits > 1)) {
             throw wrong("a whole number of at most 16 digits");
         }
         long value = Long.parseLong(text.substring(start, at));
@@ -168,9 +194,7 @@ final class LooseJsonReader {
             }
             value = value << 4 | digit;
         }
-        if (Character.isSurrogate((char) value)) {
-            throw Malformed.form("a surrogate written as an escape");
-        }
+
         return (char) value;
     }
 

@@ -1,0 +1,238 @@
+package com.jitrace.chain.cli;
+
+import static com.jitrace.chain.proof.JsonParts.child;
+import static com.jitrace.chain.proof.NotProved.require;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.proof.AnswerCheck;
+import com.jitrace.chain.proof.FileSet;
+import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.proof.LooseJsonReader;
+import com.jitrace.chain.proof.NotProved;
+import com.jitrace.chain.proof.Signers;
+import com.jitrace.chain.proof.SiteCheck;
+import com.jitrace.chain.proof.TiledLog;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** The entry point of jitrace-checker.jar, one file that needs only Java (docs/checking.md). It finds out what it was given and checks that. */
+public final class Checker {
+    private static final int NOT_PROVED = 1;
+    private static final int WRONG_ARGUMENTS = 2;
+    private static final int UNREADABLE = 3;
+    private static final Duration ANSWER_AGE_MAX = Duration.ofMinutes(10);
+
+    private final CheckerArguments arguments;
+    private final PrintStream out;
+    private final String chainId;
+
+    private Checker(CheckerArguments arguments, PrintStream out) throws IOException {
+        this.arguments = arguments;
+        this.out = out;
+        this.chainId = expectedChain(arguments.chains(), out);
+    }
+
+    public static void main(String[] words) {
+        System.exit(run(List.of(words), System.out));
+    }
+
+    /** Returns the exit code. */
+    public static int run(List<String> words, PrintStream out) {
+        try {
+            new Checker(CheckerArguments.parse(words), out).check();
+            return 0;
+        } catch (CheckerArguments.Wrong e) {
+            out.println(e.getMessage());
+            return WRONG_ARGUMENTS;
+        } catch (NotProved
+                | Dossier.Wrong
+                | Malformed
+                | IllegalArgumentException
+                | IllegalStateException
+                | ArithmeticException e) {
+            out.println("not proved: " + oneLine(e));
+            return NOT_PROVED;
+        } catch (NoSuchFileException e) {
+            out.println("unreadable: " + oneLine(e) + " is not there");
+        } catch (IOException | UncheckedIOException e) {
+            out.println("unreadable: " + oneLine(e));
+        } catch (OutOfMemoryError e) {
+            out.println(
+                    "unreadable: too large for the memory. Raise java -Xmx, begin with --since, or use chain.jar verify.");
+        }
+        return UNREADABLE;
+    }
+
+    /** Messages quote what was checked, which must not write a result of its own on the terminal. */
+    private static String oneLine(Exception e) {
+        return String.valueOf(e.getMessage()).replaceAll("\\p{Cc}", " ");
+    }
+
+    private static String expectedChain(List<String> sources, PrintStream out) throws IOException {
+        Set<String> named = new HashSet<>();
+        for (String source : sources) {
+            boolean published = UrlSource.isAddress(source);
+            String hash = (published
+                            ? new String(origin(source).read("/.well-known/jitrace-chain.txt"), UTF_8)
+                            : source)
+                    .strip()
+                    .toLowerCase(Locale.ROOT);
+            if (!Hash.isHex(hash) && published) {
+                throw new IOException(source + " gives no hash of 64 hex digits");
+            } else if (!Hash.isHex(hash)) {
+                throw new CheckerArguments.Wrong(source + " is no hash of 64 hex digits");
+            }
+            out.println("expected chain " + hash + (published ? ", says " + source : ""));
+            named.add(hash);
+        }
+        require(named.size() == 1, "these are different chains");
+        return named.iterator().next();
+    }
+
+    private static UrlSource origin(String address) {
+        return UrlSource.direct(URI.create(address).resolve("/").toString());
+    }
+
+    private static FileSet filesAt(String place) {
+        return UrlSource.isAddress(place) ? UrlSource.direct(place) : new FolderFiles(Path.of(place));
+    }
+
+    private void check() throws IOException, Dossier.Wrong {
+        String what = arguments.what();
+        if (UrlSource.isAddress(what)) {
+            address(what);
+        } else if (Files.isDirectory(Path.of(what))) {
+            folder(new FolderFiles(Path.of(what)));
+        } else if (!what.toLowerCase(Locale.ROOT).endsWith(".zip")) {
+            saved(LooseJsonReader.read(FolderFiles.bytes(Path.of(what))));
+        } else if (ExportCheck.isExport(Path.of(what))) {
+            try (FileSystem zip = FileSystems.newFileSystem(Path.of(what))) {
+                export(new FolderFiles(zip.getPath("/")));
+            }
+        } else {
+            dossier(Path.of(what));
+        }
+    }
+
+    private void address(String address) throws IOException {
+        String path = URI.create(address).getRawPath();
+        Optional<Label> label = Label.inPath(path);
+        if (label.isEmpty()) {
+            new LogCheck(chainId, out).check(UrlSource.direct(address), arguments);
+            return;
+        }
+        arguments.allowOnly();
+        FileSet server = origin(address);
+        if (server.find(SiteCheck.SETTINGS).isPresent()) {
+            onSite(server, label.get());
+            return;
+        }
+        CanonicalJson answer = server.json(path + "?format=json");
+        Signers signers = Signers.of(server).expecting(chainId);
+        AnswerCheck.Proved proved = AnswerCheck.check(signers, answer, label.get());
+        proved.asOf()
+                .map(block -> Duration.ofMillis(System.currentTimeMillis() - block.time())
+                        .abs())
+                .ifPresent(age -> require(
+                        age.compareTo(ANSWER_AGE_MAX) < 0,
+                        "age: the block is " + age.toMinutes() + " minutes from this clock"));
+        print(signers, label.get(), proved);
+    }
+
+    private void folder(FolderFiles folder) throws IOException {
+        if (folder.has(TiledLog.CHECKPOINT)) {
+            new LogCheck(chainId, out).check(folder, arguments);
+        } else if (folder.has(ExportCheck.GENESIS)) {
+            export(folder);
+        } else {
+            throw new CheckerArguments.Wrong(
+                    "This folder is no export and no mirror. Give a dossier as its ZIP, and a node's folder to chain.jar verify.");
+        }
+    }
+
+    private void saved(CanonicalJson file) throws IOException {
+        arguments.allowOnly("--from", "--code");
+        boolean complete = file.get("answer").isPresent();
+        Signers signers = complete
+                ? Signers.of(file)
+                : Signers.of(
+                        filesAt(
+                                arguments
+                                        .option("--from")
+                                        .orElseThrow(
+                                                () -> new CheckerArguments.Wrong(
+                                                        "This answer does not contain the genesis. Add --from with the address of its installation."))));
+        Label label = Label.typed(
+                file.optionalText("gtin").orElse(""), arguments.option("--code").orElseGet(() -> file.text("code")));
+        print(
+                signers,
+                label,
+                AnswerCheck.check(signers.expecting(chainId), complete ? child(file, "answer") : file, label));
+    }
+
+    private void onSite(FileSet files, Label label) throws IOException {
+        SiteCheck site = new SiteCheck(files, chainId);
+        print(site.signers(), label, site.item(label));
+    }
+
+    private void print(Signers signers, Label label, AnswerCheck.Proved proved) {
+        signers.newest().ifPresent(checkpoint -> out.println(checkpoint.summary()));
+        out.println("proved: " + label.code().replaceAll("\\W", "?") + " is " + proved.status());
+        proved.asOf()
+                .ifPresent(block ->
+                        out.println("as of block " + block.height() + ", " + Instant.ofEpochMilli(block.time())));
+    }
+
+    private void export(FolderFiles folder) throws IOException {
+        arguments.allowOnly("--from", "--code");
+        Optional<FileSet> served = arguments.option("--from").map(Checker::filesAt);
+        FileSet siteFiles = served.orElse(new FolderFiles(folder.at("/site")));
+        Optional<String> code = arguments.option("--code");
+        if (code.isPresent()) {
+            onSite(siteFiles, Label.typed("", code.get()));
+            return;
+        }
+        ExportCheck export = new ExportCheck(folder);
+        Signers signers = export.signers().expecting(chainId);
+        Optional<SiteCheck> site = served.isPresent() || folder.has("/site")
+                ? Optional.of(new SiteCheck(siteFiles, chainId))
+                : Optional.empty();
+        String proved = export.proofs() + " entries, " + export.files() + " files, " + export.codes(site) + " codes";
+        if (site.isPresent()) {
+            proved += " with their records on the site, " + export.passports(site.get())
+                    + " passports of models and lots";
+        }
+        out.println(signers.newest()
+                .orElseThrow(() -> new NotProved("the export has no entries"))
+                .summary());
+        out.println("proved: " + proved);
+        out.println("not checked: tables, links, hidden codes, scripts, and that nothing was left out");
+    }
+
+    private void dossier(Path zip) throws IOException, Dossier.Wrong {
+        arguments.allowOnly();
+        DossierCheck.Sound sound = new DossierCheck(Dossier.read(zip)).check();
+        require(sound.chainId().equals(chainId), "genesis: this is chain " + sound.chainId());
+        out.println(sound.checkpoint().summary());
+        out.println("proved: " + sound.entries() + " entries, " + sound.records() + " records, " + sound.documents()
+                + " documents in the dossier of " + sound.of());
+        out.println("not checked: that nothing was left out");
+    }
+}

@@ -1,0 +1,132 @@
+package com.jitrace.chain.proof;
+
+import static com.jitrace.chain.proof.NotProved.require;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.jitrace.chain.block.BlockBody;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.merkle.LogFrontier;
+import com.jitrace.chain.merkle.LogTree;
+import com.jitrace.chain.merkle.Tiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** A log as C2SP tiles, at its signed checkpoint. It holds one tile of each level and one block at a time. */
+public final class TiledLog {
+    public static final String CHECKPOINT = "/chain/checkpoint";
+
+    private record Tile(String path, long number, byte[] hashes) {}
+
+    private final FileSet files;
+    private final Signers signers;
+    private final Signers.Signed checkpoint;
+    private final Map<Integer, Tile> tiles = new HashMap<>();
+
+    public TiledLog(FileSet files, String chainId) throws IOException {
+        this.files = files;
+        // first, so that the succession reaches its validators
+        String note = new String(files.read(CHECKPOINT), UTF_8);
+        this.signers = Signers.of(files).expecting(chainId);
+        this.checkpoint = signers.signed(note);
+    }
+
+    public Signers signers() {
+        return signers;
+    }
+
+    public Signers.Signed checkpoint() {
+        return checkpoint;
+    }
+
+    /** The path of a tile: three digits per element, all but the last with an x; then the width of a partial tile. */
+    public static String name(long tile, int width) {
+        String name = String.format(Locale.ROOT, "%03d", tile % 1000);
+        for (long rest = tile / 1000; rest > 0; rest /= 1000) {
+            name = String.format(Locale.ROOT, "x%03d/", rest % 1000) + name;
+        }
+        return width < Tiles.WIDTH ? name + ".p/" + width : name;
+    }
+
+    /**
+     * Checks that the leaves from an index on lead to the checkpoint, and that the tiles have their hashes.
+     *
+     * @param blocks gets the leaves of each block, which are not proved before this method returns
+     * @return the root that the log had at that index
+     */
+    public Hash read(long from, Consumer<List<byte[]>> blocks) throws IOException {
+        long size = checkpoint.size();
+        require(from <= size, "the log ends at size " + size + ", before the trusted checkpoint");
+        // from the same tiles that the loop begins with, which are not read twice
+        Hash earlier = frontier(from).root();
+        LogFrontier log = frontier(from - from % Tiles.WIDTH);
+        List<byte[]> block = new ArrayList<>();
+        while (log.size() < size) {
+            long index = log.size();
+            List<byte[]> leaves = bundle(index / Tiles.WIDTH);
+            log = log.append(leaves.stream().map(LogTree::leafHash).toList(), this::compare);
+            for (byte[] leaf : leaves.subList((int) Math.max(0, from - index), leaves.size())) {
+                block.add(leaf);
+                require(block.size() <= Limits.BLOCK_LEAVES_MAX, "a block has no end");
+                if (CanonicalJson.parse(leaf).text("t").equals("block")) {
+                    blocks.accept(List.copyOf(block));
+                    block.clear();
+                }
+            }
+        }
+        require(log.root().equals(checkpoint.root()) && block.isEmpty(), "the tiles do not lead to the checkpoint");
+        return earlier;
+    }
+
+    private List<byte[]> bundle(long number) throws IOException {
+        int width = Tiles.width(checkpoint.size(), 0, number);
+        String path = "/chain/tile/entries/" + name(number, width);
+        List<byte[]> leaves = NotProved.at(path, () -> BlockBody.decodeBundle(files.read(path)));
+        require(leaves.size() == width, path + " has " + leaves.size() + " leaves");
+        return leaves;
+    }
+
+    private LogFrontier frontier(long size) {
+        List<Hash> perfect = new ArrayList<>();
+        for (long at = 0; at < size; at += Long.highestOneBit(size - at)) {
+            long first = at;
+            perfect.add(Tiles.root(
+                    (level, index) -> hash(level, (first >> (level * Tiles.HEIGHT)) + index),
+                    Long.highestOneBit(size - at)));
+        }
+        return new LogFrontier(size, perfect);
+    }
+
+    private void compare(int level, long index, Hash computed) {
+        if (!hash(level, index).equals(computed)) {
+            throw new NotProved(tile(level, index / Tiles.WIDTH).path() + " does not fit the entries");
+        }
+    }
+
+    private Hash hash(int level, long index) {
+        return Hash.at(tile(level, index / Tiles.WIDTH).hashes(), (int) (index % Tiles.WIDTH) * Hash.BYTES);
+    }
+
+    private Tile tile(int level, long number) {
+        Tile tile = tiles.get(level);
+        if (tile == null || tile.number() != number) {
+            int width = Tiles.width(checkpoint.size(), level, number);
+            String path = "/chain/tile/" + level + "/" + name(number, width);
+            try {
+                tile = new Tile(path, number, files.read(path));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            require(tile.hashes().length == width * Hash.BYTES, path + " has another length");
+            tiles.put(level, tile);
+        }
+        return tile;
+    }
+}
