@@ -106,6 +106,8 @@
                     <include>META-INF/LICENSE.md</include>
                     <include>org/bouncycastle/math/ec/rfc*/*</include>
                     <include>org/bouncycastle/math/raw/*</include>
+                    <include>org/bouncycastle/asn1/*</include>
+                    <include>org/bouncycastle/asn1/x9/X9*</include>
                     <include>org/bouncycastle/crypto/*</include>
                     <include>org/bouncycastle/crypto/digests/*</include>
                     <include>org/bouncycastle/crypto/params/D*</include>

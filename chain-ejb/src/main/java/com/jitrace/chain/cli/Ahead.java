@@ -80,7 +80,7 @@ final class Ahead implements AutoCloseable {
         try {
             return Optional.of(coming.remove().get());
         } catch (ExecutionException e) {
-            throw new IllegalStateException("preparing a block", e);
+            throw new IllegalStateException("preparing a block: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -1,6 +1,6 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.rocksdb.RocksState;
+import com.jitrace.chain.adapter.rocksdb.ReplayState;
 import com.jitrace.chain.adapter.rocksdb.StateAudit;
 import com.jitrace.chain.adapter.segment.SegmentBlocks;
 import com.jitrace.chain.block.Tip;
@@ -162,12 +162,13 @@ final class FolderSource implements Source {
 
     @Override
     public List<String> wrongState(StateStore replayed, Progress progress) {
-        if (!(replayed instanceof RocksState onDisk)) {
+        if (!(replayed instanceof ReplayState onDisk)) {
             throw new IllegalArgumentException("a stored state is compared with a replay on disk");
         }
         try {
             return state.orElseThrow()
-                    .differences(onDisk, PLACES_MAX, keys -> progress.also("comparing the state, keys", keys));
+                    .differences(
+                            onDisk.written(), PLACES_MAX, keys -> progress.also("comparing the state, keys", keys));
         } catch (StateAudit.Damaged e) {
             return List.of(String.valueOf(e.getMessage()));
         }

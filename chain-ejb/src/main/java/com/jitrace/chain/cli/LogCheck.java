@@ -20,6 +20,7 @@ import com.jitrace.chain.proof.NotProved;
 import com.jitrace.chain.proof.Signers;
 import com.jitrace.chain.proof.TiledLog;
 import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.PublicKey;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -104,6 +105,7 @@ record LogCheck(String chainId, PrintStream out) {
         MemoryState store = new MemoryState();
         Verification.begin(store, genesis);
         Progress progress = Progress.onStandardError();
+        PublicKey.expectChecks(log.checkpoint().size());
         progress.begin(0, log.checkpoint().size());
         log.read(0, leaves -> {
             Executed block = successor(ledger, store, leaves, log.checkpoint());

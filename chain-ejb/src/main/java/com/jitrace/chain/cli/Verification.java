@@ -14,6 +14,7 @@ import com.jitrace.chain.merkle.Tiles;
 import com.jitrace.chain.node.StateStore;
 import com.jitrace.chain.proof.Signers;
 import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.chain.signing.PublicKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -99,12 +100,12 @@ final class Verification {
             workplace.keep(genesis.chainId(), Optional.empty());
         }
         sets.put(0L, ledger.voting(store.state(), tip.height() + 1).set());
-        progress.begin(
-                tip.log().size(),
-                source.checkpoint()
-                        .flatMap(Certificate::parse)
-                        .map(c -> c.checkpoint().size())
-                        .orElse(0L));
+        long published = source.checkpoint()
+                .flatMap(Certificate::parse)
+                .map(c -> c.checkpoint().size())
+                .orElse(0L);
+        progress.begin(tip.log().size(), published);
+        PublicKey.expectChecks(published - tip.log().size());
         return stateIfDue();
     }
 

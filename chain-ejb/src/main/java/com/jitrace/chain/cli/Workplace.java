@@ -1,6 +1,6 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.rocksdb.RocksState;
+import com.jitrace.chain.adapter.rocksdb.ReplayState;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.node.MemoryState;
@@ -37,14 +37,14 @@ final class Workplace implements AutoCloseable {
 
     static Workplace temporary() throws IOException {
         Path folder = Files.createTempDirectory("jitrace-verify");
-        return new Workplace(RocksState.open(folder.resolve("state")), Optional.empty(), Optional.of(folder));
+        return new Workplace(ReplayState.open(folder.resolve("state")), Optional.empty(), Optional.of(folder));
     }
 
     /** Opens a folder of an earlier run for this chain, or creates one; throws an IOException if it belongs to another chain. */
     static Workplace kept(Path folder, String chainId) throws IOException {
         Files.createDirectories(folder);
         Workplace workplace = new Workplace(
-                RocksState.open(folder.resolve("state")), Optional.of(folder.resolve(FILE)), Optional.empty());
+                ReplayState.open(folder.resolve("state")), Optional.of(folder.resolve(FILE)), Optional.empty());
         Optional<CanonicalJson> written = workplace.written();
         if (written.isPresent() && !written.get().text("chain").equals(chainId)) {
             workplace.close();

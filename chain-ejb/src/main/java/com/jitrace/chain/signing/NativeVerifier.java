@@ -24,6 +24,7 @@ final class NativeVerifier {
     /** Loading takes half a second of processor time, which a short command would never get back. */
     private static final int CHECKS_BEFORE_LOADING = 500;
 
+    private static final int CHECKS_WORTH_WAITING = 2_000;
     private static final AtomicLong CHECKS = new AtomicLong();
     private static volatile Optional<NativeVerifier> loaded = Optional.empty();
 
@@ -39,6 +40,13 @@ final class NativeVerifier {
             Thread.ofPlatform().name("jitrace-verifier").daemon().start(() -> loaded = load());
         }
         return loaded;
+    }
+
+    /** Loads it now if so many checks pay for that. Otherwise the JVM compiles the verifier in Java meanwhile, in vain. */
+    static void expect(long checks) {
+        if (checks >= CHECKS_WORTH_WAITING && CHECKS.getAndAdd(CHECKS_BEFORE_LOADING) < CHECKS_BEFORE_LOADING) {
+            loaded = load();
+        }
     }
 
     /** Empty on systems for which the provider has no build. */

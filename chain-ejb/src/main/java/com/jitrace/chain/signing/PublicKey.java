@@ -64,6 +64,11 @@ public final class PublicKey {
         }
     }
 
+    /** Prepares for about this many checks, which can take a second. */
+    public static void expectChecks(long checks) {
+        NativeVerifier.expect(checks);
+    }
+
     public boolean verifies(byte[] message, byte[] signature) {
         Optional<NativeVerifier> faster = NativeVerifier.ready();
         return faster.isPresent()

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.rocksdb.BlockBasedTableConfig;
@@ -185,7 +186,17 @@ public final class RocksState implements StateStore {
         }
     }
 
-    private void remember(Overlay changes) {
+    /** The values and tree nodes that one or more blocks leave. */
+    record Trees(
+            Map<String, CanonicalJson> values,
+            Map<StateTree.Place, StateTree.Node> nodes,
+            Map<ItemTree.Place, ItemTree.Node> items) {
+        static Trees of(Overlay changes) {
+            return new Trees(changes.values(), changes.nodes(), changes.items());
+        }
+    }
+
+    private void remember(Trees changes) {
         values.written(changes.values());
         nodes.written(changes.nodes());
         items.written(changes.items());
@@ -225,11 +236,12 @@ public final class RocksState implements StateStore {
     @Override
     public void begin(Tip tip, Overlay genesis) {
         try (WriteBatch batch = new WriteBatch()) {
-            put(batch, genesis);
+            put(batch, Trees.of(genesis));
+            putNonces(batch, genesis, tip.time());
             batch.put(Keys.height(tip.height()), new byte[0]);
             batch.put(Keys.MARKER, Records.tip(tip));
             write(batch);
-            remember(genesis);
+            remember(Trees.of(genesis));
         } catch (RocksDBException e) {
             throw broken(e);
         }
@@ -237,28 +249,41 @@ public final class RocksState implements StateStore {
 
     @Override
     public void commit(Executed block) {
-        long time = block.header().time();
+        commit(List.of(block), Trees.of(block.changes()));
+    }
+
+    /** Stores in one write exactly what a commit of each of these blocks would leave. */
+    void commit(List<Executed> blocks, Trees changes) {
+        long time = blocks.getLast().header().time();
         try (WriteBatch batch = new WriteBatch()) {
             calls.call(() -> {
                 forget(batch, time);
                 forgetPasts(batch, time - Limits.CORRECTION_AGE_MILLIS_MAX);
                 return batch;
             });
-            put(batch, block.changes());
-            putPasts(batch, block.changes(), time);
-            putTiles(batch, block);
-            for (Executed.Placed placed : block.batches()) {
-                batch.put(
-                        Keys.batch(placed.batchId()),
-                        Records.longs(block.header().height(), placed.firstIndex(), time));
+            put(batch, changes);
+            putTiles(batch, blocks);
+            for (Executed block : blocks) {
+                putBlock(batch, block, time);
             }
-            batch.put(Keys.height(block.tip().height()), new byte[0]);
-            batch.put(Keys.MARKER, Records.tip(block.tip()));
+            batch.put(Keys.MARKER, Records.tip(blocks.getLast().tip()));
             write(batch);
-            remember(block.changes());
+            remember(changes);
         } catch (RocksDBException e) {
             throw broken(e);
         }
+    }
+
+    private void putBlock(WriteBatch batch, Executed block, long newestTime) throws RocksDBException {
+        long time = block.header().time();
+        putNonces(batch, block.changes(), newestTime);
+        if (time >= newestTime - Limits.CORRECTION_AGE_MILLIS_MAX) {
+            putPasts(batch, block.changes(), time);
+        }
+        for (Executed.Placed placed : block.batches()) {
+            batch.put(Keys.batch(placed.batchId()), Records.longs(block.header().height(), placed.firstIndex(), time));
+        }
+        batch.put(Keys.height(block.tip().height()), new byte[0]);
     }
 
     private void write(WriteBatch batch) throws RocksDBException {
@@ -268,7 +293,7 @@ public final class RocksState implements StateStore {
         });
     }
 
-    private void put(WriteBatch batch, Overlay changes) throws RocksDBException {
+    private void put(WriteBatch batch, Trees changes) throws RocksDBException {
         for (var value : changes.values().entrySet()) {
             batch.put(Keys.value(value.getKey()), value.getValue().canonical());
         }
@@ -278,7 +303,13 @@ public final class RocksState implements StateStore {
         for (var item : changes.items().entrySet()) {
             batch.put(Keys.item(item.getKey()), Records.item(item.getValue()));
         }
+    }
+
+    private void putNonces(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
         for (var nonce : changes.nonces().entrySet()) {
+            if (nonce.getValue() < time) {
+                continue;
+            }
             String name = nonce.getKey().author() + nonce.getKey().nonce();
             batch.put(Keys.nonce(nonce.getKey().author(), nonce.getKey().nonce()), Records.longs(nonce.getValue()));
             batch.put(Keys.expiry(nonce.getValue(), name), new byte[0]);
@@ -287,12 +318,14 @@ public final class RocksState implements StateStore {
     }
 
     /** Appends the new hashes to the last tile of each level. */
-    private void putTiles(WriteBatch batch, Executed block) throws RocksDBException {
+    private void putTiles(WriteBatch batch, List<Executed> blocks) throws RocksDBException {
         Map<TileName, ByteArrayOutputStream> tiles = new HashMap<>();
-        for (Executed.TileHash hash : block.tileHashes()) {
-            TileName name = new TileName(hash.level(), hash.index() / Tiles.WIDTH);
-            ByteArrayOutputStream tile = tiles.computeIfAbsent(name, n -> begun(n, hash.index()));
-            tile.writeBytes(hash.hash().bytes());
+        for (Executed block : blocks) {
+            for (Executed.TileHash hash : block.tileHashes()) {
+                TileName name = new TileName(hash.level(), hash.index() / Tiles.WIDTH);
+                ByteArrayOutputStream tile = tiles.computeIfAbsent(name, n -> begun(n, hash.index()));
+                tile.writeBytes(hash.hash().bytes());
+            }
         }
         for (var tile : tiles.entrySet()) {
             TileName name = tile.getKey();
