@@ -99,8 +99,9 @@
     <p>${text.say("trust.check.item")} <a href="/trust/jitrace-checker.mjs" download="jitrace-checker.mjs">jitrace-checker.mjs</a></p>
     <p class="step"><code>node jitrace-checker.mjs ${text.say("trust.arguments.item")}</code></p>
     <dl><div><dt>SHA-256</dt><dd><code data-testid="checker-hash">${page.checkerHash()}</code></dd></div></dl>
-    <p>${text.say("trust.check.chain")}</p>
-    <p class="step"><code>java -jar chain.jar verify --resume checked ${text.say("trust.arguments.chain")}</code></p>
+    <p>${text.say("trust.check.chain")} <a href="/trust/jitrace-checker.jar" download="jitrace-checker.jar">jitrace-checker.jar</a></p>
+    <p class="step"><code>java -jar jitrace-checker.jar ${text.say("trust.arguments.chain")}</code></p>
+    <dl><div><dt>SHA-256</dt><dd><code data-testid="java-checker-hash">${page.javaCheckerHash()}</code></dd></div></dl>
     <p>${text.say("trust.mirror")} <a href="/chain/checkpoint">/chain/checkpoint</a></p>
     <p>${text.say("trust.report")}</p>
   </section>

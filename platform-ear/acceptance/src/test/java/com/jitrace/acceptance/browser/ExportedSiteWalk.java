@@ -4,7 +4,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Running;
 import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.proof.SiteCheck;
 import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -13,11 +15,11 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +30,27 @@ import java.util.stream.Stream;
 record ExportedSiteWalk(FreshBrand site, Path folder) {
     private static final int MORE_CODES = TestSize.of("site.codes", 10_000, 10);
     private static final String CHECKER = "jitrace-checker.mjs";
+    private static final String JAVA_CHECKER = "jitrace-checker.jar";
 
     void walk(Desk admin) throws IOException {
-        String chain = strangerChecksAnItem();
+        String chain = downloadCheckers();
+        OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
+        String packed = addGoods(brand);
         export(admin);
+        saveWhatStrangersHold(admin, chain, packed);
+        try (BothCheckers checkers = new BothCheckers(folder)) {
+            strangerChecks(checkers, chain);
+        }
+        // for shows/exported-site, which runs when this installation is gone
+        Path kept = Files.createDirectories(Running.root().resolve("platform-ear/acceptance/target/exported-site"));
+        for (String name : List.of("export.zip", "chain.txt")) {
+            Files.copy(folder.resolve(name), kept.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        }
+        siteAnswers(chain);
+        new ChangedFilesWalk(folder).walk();
+    }
+
+    private void siteAnswers(String chain) throws IOException {
         int port = Nginx.freePort();
         String origin = "http://127.0.0.1:" + port;
         Files.writeString(
@@ -50,7 +69,9 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
                         .newContext(new Browser.NewContextOptions()
                                 .setViewportSize(360, 760)
                                 .setLocale("en"))) {
-            System.out.print(check(0, "export", "--from", origin, "--chain", chain, "--chain", origin));
+            System.out.print(check(0, "export.zip", "--from", origin, "--chain", chain, "--chain", origin));
+            assertThat(checkInJava("export.zip", "--from", origin, "--chain", origin))
+                    .contains("codes with their records on the site, 2 passports");
             assertThat(check(0, origin + path("SOLD"), "--chain", chain)).contains(" is sold");
             assertThat(check(1, "export", "--chain", "0".repeat(64), "--chain", origin))
                     .contains("different chains");
@@ -59,49 +80,110 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
             page.onRequest(request -> requests.add(request.url()));
             consumerReads(page, origin);
             aHiddenSaleIsNoticed(page, origin, chain);
+            aChangedPassportIsNoticed(page, origin);
             assertThat(requests).as("the operator is not asked").allMatch(url -> url.startsWith(origin));
         }
     }
 
-    private String strangerChecksAnItem() throws IOException {
+    private String downloadCheckers() throws IOException {
         try (Desk stranger = Desk.stranger(site, path("SOLD"))) {
             assertThat(stranger.page().getByTestId("who-signs")).containsText("One validator");
             stranger.click("to-trust").shown("trust");
             assertThat(stranger.page().getByTestId("licences")).containsText(site.brandName());
-            byte[] checker = stranger.page()
-                    .request()
-                    .get(site.url() + "/trust/" + CHECKER)
-                    .body();
-            assertThat(stranger.page().getByTestId("checker-hash"))
-                    .hasText(Hash.over(checker).hex());
-            Files.write(folder.resolve(CHECKER), checker);
-            Files.write(
-                    folder.resolve("answer.json"),
-                    stranger.page()
-                            .request()
-                            .get(site.item("SOLD") + "?format=json")
-                            .body());
-            String chain = stranger.page().getByTestId("genesis").innerText();
-            assertThat(check(0, site.item("SOLD"), "--chain", chain))
-                    .containsPattern("size \\d+, root \\S{44}, signed by 1 of 1: v1");
-            assertThat(check(2, "answer.json", "--chain", chain)).contains("--from");
-            assertThat(check(0, "answer.json", "--chain", chain, "--from", site.url()))
-                    .contains(" is sold");
-            assertThat(check(1, site.item("SOLD"), "--chain", "0".repeat(64))).contains("not proved: genesis");
-            return chain;
+            for (String name : List.of(CHECKER, JAVA_CHECKER)) {
+                byte[] checker = stranger.page()
+                        .request()
+                        .get(site.url() + "/trust/" + name)
+                        .body();
+                assertThat(stranger.page().getByTestId(name.equals(CHECKER) ? "checker-hash" : "java-checker-hash"))
+                        .hasText(Hash.over(checker).hex());
+                Files.write(folder.resolve(name), checker);
+            }
+            return stranger.page().getByTestId("genesis").innerText();
         }
     }
 
-    private void export(Desk admin) throws IOException {
-        OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
+    private void saveWhatStrangersHold(Desk admin, String chain, String packed) throws IOException {
+        Files.writeString(folder.resolve("chain.txt"), chain);
+        List<String> codes = new ArrayList<>(Stream.of("OPEN", "SOLD", "RECALLED", "CANCELLED", "UNKNOWN")
+                .map(this::code)
+                .toList());
+        codes.add(Files.readAllLines(folder.resolve("export/codes/" + packed + ".csv"))
+                .get(1)
+                .split(",", -1)[2]);
+        Path answers = Files.createDirectories(folder.resolve("answers"));
+        for (String code : codes) {
+            Files.write(
+                    answers.resolve(code + ".json"),
+                    admin.page()
+                            .request()
+                            .get(site.url() + "/c/" + code + "?format=json")
+                            .body());
+        }
+        Files.write(
+                folder.resolve("dossier.zip"),
+                admin.page()
+                        .request()
+                        .get(site.url() + "/api/v1/trace/pack?of=" + code("SOLD"))
+                        .body());
+        checkInJava(site.url(), "--chain", chain, "--mirror", "mirror");
+    }
+
+    private void strangerChecks(BothCheckers checkers, String chain) throws IOException {
+        String answer = folder.resolve("answers/" + code("SOLD") + ".json").toString();
+        String trusted = folder.resolve("mirror/chain/checkpoint").toString();
+        expect(checkers, 0, "size \\d+, root \\S{44}, signed by 1 of 1: v1", site.item("SOLD"), "--chain", chain);
+        expect(checkers, 1, "not proved: genesis", site.item("SOLD"), "--chain", "0".repeat(64));
+        expect(checkers, 2, "Add --from", answer, "--chain", chain);
+        expect(checkers, 0, " is sold", answer, "--chain", chain, "--from", site.url());
+        expect(checkers, 0, "the signed log adds", site.url(), "--chain", chain, "--since", trusted);
+        expect(
+                checkers,
+                1,
+                "two histories",
+                site.url(),
+                "--chain",
+                chain,
+                "--since",
+                Files.readAllLines(Path.of(trusted)).get(1) + ":" + "A".repeat(43) + "=");
+    }
+
+    private static void expect(BothCheckers checkers, int exitCode, String pattern, String... arguments)
+            throws IOException {
+        for (OfflineVerifier.Checked checked : checkers.check(List.of(arguments))) {
+            assertThat(checked.said()).containsPattern(pattern);
+            assertThat(checked.exit()).isEqualTo(exitCode);
+        }
+    }
+
+    /** Returns a batch whose items were shipped in a case. */
+    private String addGoods(OrganisationClient brand) {
         String product = Makers.row(brand.get("/api/v1/products"), "gtin", "0" + site.gtin(2))
                 .get("id")
                 .getAsString();
         brand.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + MORE_CODES + "}");
-        brand.post(
-                "/api/v1/passports",
-                "{\"subject\":\"" + site.gtin(3) + "\",\"values\":{\"category\":\"LMTBattery\",\"mass\":\"7.5\"}}");
+        for (String gtin : List.of(site.gtin(2), site.gtin(3))) {
+            brand.post(
+                    "/api/v1/passports",
+                    "{\"subject\":\"" + gtin + "\",\"values\":{\"category\":\"LMTBattery\",\"mass\":\"7.5\"}}");
+        }
+        String ref = brand.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":4}")
+                .get("batch")
+                .getAsString();
         brand.settle();
+        String range = "{\"batch\":\"" + ref + "\",\"first\":0,\"last\":3";
+        brand.post("/api/v1/releases", range + ",\"region\":\"FR-GES\"}");
+        brand.settle();
+        String unit = brand.post("/api/v1/packings", range + "}").get("unit").getAsString();
+        brand.settle();
+        brand.post(
+                "/api/v1/shipments",
+                "{\"unit\":\"" + unit + "\",\"to\":\"" + site.brand().party(site.partner()) + "\"}");
+        brand.settle();
+        return ref;
+    }
+
+    private void export(Desk admin) throws IOException {
         admin.open("team").click("to-leaving").click("export-site").isTold("second administrator");
         try (Desk second = Desk.signIn(site, "brand-admin-2")) {
             second.open("approvals")
@@ -136,10 +218,8 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
     }
 
     private void aHiddenSaleIsNoticed(Page page, String origin, String chain) throws IOException {
-        String code = path("SOLD").replaceFirst(".*/", "");
-        String hash = Hash.over(("jitrace/v1/site\n" + code).getBytes(StandardCharsets.UTF_8))
-                .hex();
-        Path file = folder.resolve("export/site/records/" + hash.substring(0, 2) + "/" + hash.substring(2) + ".json");
+        String code = code("SOLD");
+        Path file = folder.resolve("export/site" + SiteCheck.path(code));
         String record = Files.readString(file);
         assertThat(record).doesNotContain(code);
         String salt = Phone.json(record)
@@ -153,9 +233,25 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
         Files.writeString(file, record.replace("\"SOLD\"", "\"OPEN\"").replace("\"sold\"", "\"released\""));
         page.navigate(origin + "/?code=" + code);
         assertThat(page.locator(".verdict.red")).containsText("does not match its proof");
-        Files.writeString(Files.createDirectories(folder.resolve("one/codes")).resolve("one.csv"), "0,," + code);
-        assertThat(check(1, "one", "--from", origin, "--chain", chain))
-                .contains(code + ": state", "not proved: 1 of 1");
+        assertThat(check(1, origin + path("SOLD"), "--chain", chain)).contains("not proved: state");
+        Files.writeString(file, record);
+    }
+
+    private void aChangedPassportIsNoticed(Page page, String origin) throws IOException {
+        Path file = folder.resolve("export/site" + SiteCheck.path("0" + site.gtin(2) + "/"));
+        Files.writeString(file, Files.readString(file).replace("7.5", "17.5"));
+        page.navigate(origin + "/passport/01/" + site.gtin(2));
+        assertThat(page.locator(".verdict.red")).containsText("does not match its proof");
+    }
+
+    private String code(String state) {
+        return path(state).replaceFirst(".*/", "");
+    }
+
+    private String checkInJava(String... arguments) throws IOException {
+        OfflineVerifier.Checked checked = new OfflineVerifier(folder).jar(JAVA_CHECKER, arguments);
+        assertThat(checked.exit()).as(checked.said()).isZero();
+        return checked.said();
     }
 
     private String path(String state) {

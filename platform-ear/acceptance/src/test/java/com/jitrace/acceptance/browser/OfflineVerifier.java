@@ -6,6 +6,7 @@ import com.microsoft.playwright.impl.driver.Driver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -21,13 +22,30 @@ record OfflineVerifier(Path folder) {
         return node("jitrace-verifier.mjs", file, genesis);
     }
 
-    Checked node(String... arguments) throws IOException {
-        String node = Driver.ensureDriverInstalled(Map.of(), false)
+    static String nodeProgram() {
+        return Driver.ensureDriverInstalled(Map.of(), false)
                 .createProcessBuilder()
                 .command()
                 .get(0);
+    }
+
+    Checked node(String... arguments) throws IOException {
+        return run(List.of(nodeProgram()), arguments);
+    }
+
+    Checked jar(String file, String... arguments) throws IOException {
+        return run(
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-jar",
+                        file),
+                arguments);
+    }
+
+    private Checked run(List<String> program, String... arguments) throws IOException {
         Process process = new ProcessBuilder(
-                        Stream.concat(Stream.of(node), Stream.of(arguments)).toList())
+                        Stream.concat(program.stream(), Stream.of(arguments)).toList())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

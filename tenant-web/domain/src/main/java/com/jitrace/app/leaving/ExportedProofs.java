@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Writes, with their proofs, the entries that an organisation signed and those that it was told of. */
 record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId organisation, ExportZip zip) {
@@ -72,21 +73,28 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
                         .list(session, row -> row.getLong(1)));
     }
 
-    /** The newest entries wait for the next checkpoint. */
     private void prove(long index) throws InterruptedException {
+        zip.line(published(
+                () -> {
+                    zip.alive();
+                    return chain.proof(index);
+                },
+                "the final entry " + index));
+    }
+
+    /** The newest entries wait for the next checkpoint. */
+    static CanonicalJson published(Supplier<Optional<EntryProof>> asking, String what) throws InterruptedException {
         for (int waits = 0; waits < WAITS_MAX; waits++) {
-            zip.alive();
-            Optional<EntryProof> proof = chain.proof(index);
+            Optional<EntryProof> proof = asking.get();
             if (proof.isPresent()) {
-                zip.line(CanonicalJson.EMPTY
+                return CanonicalJson.EMPTY
                         .with("checkpoint", proof.get().checkpoint())
                         .with("inclusion", Hash.joined(proof.get().path()))
-                        .with("index", index)
-                        .with("leaf", new String(proof.get().leaf(), StandardCharsets.UTF_8)));
-                return;
+                        .with("index", proof.get().index())
+                        .with("leaf", new String(proof.get().leaf(), StandardCharsets.UTF_8));
             }
             Thread.sleep(WAIT_MILLIS);
         }
-        throw new IllegalStateException("no published checkpoint covers the final entry " + index);
+        throw new IllegalStateException("no published checkpoint covers " + what);
     }
 }

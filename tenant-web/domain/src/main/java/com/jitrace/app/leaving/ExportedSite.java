@@ -9,18 +9,23 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.passport.version.PassportSchema;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.proof.SiteCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Writes the static site that answers for a brand's codes and passports without this service (docs/checking.md). */
@@ -52,21 +57,16 @@ class ExportedSite {
     }
 
     void write(OrganisationId brand, List<String> batches, ExportZip zip) throws IOException, InterruptedException {
+        Set<PassportSchema> schemas = new HashSet<>();
         for (String ref : batches) {
             int count = codes.locateFirst(ref).orElseThrow().batchCount();
             for (int index = 0; index < count; index++) {
                 IssuedItem item = codes.locate(ref, index).orElseThrow();
-                writeRecord(zip, item.code().value(), records.ofItem(item));
+                writeRecord(zip, item.code().value(), records.ofItem(item, schemas));
                 zip.stepDone();
             }
         }
-        for (ProductIdentifier goods : modelsAndLots(brand)) {
-            zip.alive();
-            Optional<JsonObject> record = records.ofGoods(brand, goods);
-            if (record.isPresent()) {
-                writeRecord(zip, goods.gtin() + "/" + goods.lot(), record.get());
-            }
-        }
+        writePassports(brand, schemas, zip);
         for (String page : List.of("index.html", "404.html")) {
             zip.file("site/" + page).write(CheckerFiles.read(CheckerFiles.SITE_PAGE));
         }
@@ -74,9 +74,29 @@ class ExportedSite {
             zip.file("site/static/" + asset).write(CheckerFiles.read(asset));
         }
         zip.file(CheckerFiles.PROGRAM).write(CheckerFiles.program());
+        zip.file(CheckerFiles.JAVA_PROGRAM).write(CheckerFiles.read(CheckerFiles.JAVA_PROGRAM));
         // last, so that the succession reaches the validators of each record
         zip.file("site/static/chain.json");
         zip.line(settings(brand));
+    }
+
+    private void writePassports(OrganisationId brand, Set<PassportSchema> schemas, ExportZip zip)
+            throws IOException, InterruptedException {
+        List<String> names = new ArrayList<>();
+        for (ProductIdentifier goods : modelsAndLots(brand)) {
+            zip.alive();
+            Optional<JsonObject> record = records.ofGoods(brand, goods, schemas);
+            if (record.isPresent()) {
+                names.add(goods.gtin() + "/" + goods.lot());
+                writeRecord(zip, names.getLast(), record.get());
+            }
+        }
+        zip.file("site-passports.txt");
+        names.forEach(zip::line);
+        for (PassportSchema schema : schemas) {
+            byte[] bytes = schema.json().canonical();
+            zip.file("site/static/" + Hash.over(bytes).hex() + ".json").write(bytes);
+        }
     }
 
     private List<ProductIdentifier> modelsAndLots(OrganisationId brand) {
@@ -89,9 +109,7 @@ class ExportedSite {
     }
 
     private static void writeRecord(ExportZip zip, String name, JsonObject record) throws IOException {
-        String hash = Hash.over(("jitrace/v1/site\n" + name).getBytes(StandardCharsets.UTF_8))
-                .hex();
-        zip.file("site/records/" + hash.substring(0, 2) + "/" + hash.substring(2) + ".json");
+        zip.file("site" + SiteCheck.path(name));
         zip.line(record);
     }
 
@@ -99,7 +117,15 @@ class ExportedSite {
         JsonObjectBuilder texts = JsonFactory.object();
         for (Language language : Language.values()) {
             JsonObjectBuilder words = JsonFactory.object();
-            Stream.of("site-copy.", "why.status.", "act.", "start.title", "start.go", "passport.none")
+            Stream.of(
+                            "site-copy.",
+                            "why.status.",
+                            "act.",
+                            "start.title",
+                            "start.go",
+                            "passport.none",
+                            "passport.stated",
+                            "passport.archived")
                     .forEach(prefix -> Texts.in(language).startingWith(prefix).forEach(words::add));
             texts.add(language.tag(), words);
         }

@@ -13,11 +13,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.reading.PassportReading;
 import com.jitrace.app.passport.reading.ReadingPassports;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.passport.version.GroupOpening;
 import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.passport.version.PassportSchema;
+import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Minute;
-import com.jitrace.app.text.Texts;
+import com.jitrace.spi.PassportField.Access;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -25,6 +27,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Makes the files with which an exported site answers. None contains a code, so that the site's host cannot copy labels. */
 @ApplicationScoped
@@ -43,8 +46,8 @@ class SiteRecords {
         this.passports = passports;
     }
 
-    /** Waits until the published checkpoint has the item's last step. */
-    JsonObject ofItem(IssuedItem item) throws InterruptedException {
+    /** Waits until the published checkpoint has the item's last step. Adds the schemas that its passport names to the set. */
+    JsonObject ofItem(IssuedItem item, Set<PassportSchema> schemas) throws InterruptedException {
         for (int waits = 0; waits < WAITS_MAX; waits++) {
             ProvableVerdict found =
                     verifying.verifyToProve(Optional.empty(), item.code().value(), Optional.empty());
@@ -55,10 +58,10 @@ class SiteRecords {
                                             < made.state().blockProof().index()));
             if (proof.isPresent()) {
                 JsonObjectBuilder record = JsonFactory.object().add("answer", answer(found.verdict(), proof));
-                passports
-                        .pageOf(item)
-                        .flatMap(this::passport)
-                        .ifPresent(passport -> record.add("passport", publicFields(passport)));
+                Optional<Passport> passport = passports.pageOf(item).flatMap(this::passport);
+                if (passport.isPresent()) {
+                    record.add("passport", layers(passport.get(), schemas));
+                }
                 return record.build();
             }
             Thread.sleep(WAIT_MILLIS);
@@ -89,12 +92,15 @@ class SiteRecords {
     }
 
     /** The passport of a model or lot, if this brand has one. */
-    Optional<JsonObject> ofGoods(OrganisationId brand, ProductIdentifier goods) {
-        return passport(goods.path())
-                .filter(passport -> passport.subject().brand().equals(brand))
-                .map(passport -> JsonFactory.object()
-                        .add("product", passport.subject().productName())
-                        .add("passport", publicFields(passport))
+    Optional<JsonObject> ofGoods(OrganisationId brand, ProductIdentifier goods, Set<PassportSchema> schemas)
+            throws InterruptedException {
+        Optional<Passport> passport =
+                passport(goods.path()).filter(one -> one.subject().brand().equals(brand));
+        return passport.isEmpty()
+                ? Optional.empty()
+                : Optional.of(JsonFactory.object()
+                        .add("product", passport.get().subject().productName())
+                        .add("passport", layers(passport.get(), schemas))
                         .build());
     }
 
@@ -104,25 +110,28 @@ class SiteRecords {
                 : Optional.empty();
     }
 
-    private static JsonObjectBuilder publicFields(Passport passport) {
-        JsonObjectBuilder byLanguage = JsonFactory.object();
-        for (Language language : Language.values()) {
-            Texts text = Texts.in(language);
-            JsonArrayBuilder fields = JsonFactory.array();
-            passport.values()
-                    .forEach(one -> fields.add(JsonFactory.array(
-                            List.of(one.field().label(language), one.field().shown(one.value(), language)))));
-            String stated = text.say(
-                    "passport.stated",
-                    passport.brandName(),
-                    Minute.of(passport.newest().writtenAt()));
-            byLanguage.add(
-                    language.tag(),
-                    JsonFactory.object()
-                            .add("title", passport.newest().schema().title(language))
-                            .add("stated", passport.archived() ? stated + " " + text.say("passport.archived") : stated)
-                            .add("fields", fields));
+    /** The public values of each layer with their proof. */
+    private JsonArrayBuilder layers(Passport passport, Set<PassportSchema> schemas) throws InterruptedException {
+        JsonArrayBuilder layers = JsonFactory.array();
+        for (PassportVersion layer : passport.layers()) {
+            schemas.add(layer.schema());
+            GroupOpening open = layer.openings().stream()
+                    .filter(one -> one.group() == Access.PUBLIC)
+                    .findFirst()
+                    .orElseThrow();
+            layers.add(JsonFactory.object()
+                    .add("header", layer.header().toString())
+                    .add("salt", open.salt())
+                    .add("values", open.values().toString())
+                    .add("index", layer.anchor().index())
+                    .add("size", layer.anchor().size())
+                    .add("path", layer.anchor().path())
+                    .add(
+                            "entry",
+                            JsonFactory.read(ExportedProofs.published(
+                                            () -> passports.proof(layer), "the passport of " + layer.subject())
+                                    .toString())));
         }
-        return byLanguage;
+        return layers;
     }
 }

@@ -1,152 +1,155 @@
 /* The command line of jitrace-checker.mjs (docs/checking.md). */
 /* global process */
-import { b64, certified, held, sitePath, successors, tidy, verify } from './verifier.js';
+import { checkDossier, checkExport, createHash, siteOf } from './archives.js';
+import { demand, provedAnswer, signersOf } from './details.js';
+import { ending, filesAt, isAddress, NOT_PROVED, UNREADABLE, WRONG_ARGUMENTS, zipAt } from './files.js';
+import { readLog } from './log.js';
+import { b64, certified, held, tidy } from './verifier.js';
 
-const { open, readdir, readFile, stat } = await import('node:fs/promises');
+const { stat } = await import('node:fs/promises');
 const { parseArgs } = await import('node:util');
 
-const USAGE = `node jitrace-checker.mjs <what> --chain <hash or address>... [--from <address>]
-  <what>    an item's address, a saved proof or answer, or the folder of an unpacked export
+const USAGE = `node jitrace-checker.mjs <what> --chain <hash or address>... [option]...
+  <what>    the address of an item or an installation, a saved proof or answer, a dossier, an export or a mirror
   --chain   the hash of the chain that you expect, or a site that publishes it; all must agree
-  --from    for a saved answer: its installation; for an export: where its site is served
+  --from    for a saved answer: its installation or a mirror; for an export: where its site is served
+  --code    for a saved answer or an export's site: the one code to check
+  --since   for an installation or mirror: a checkpoint that you trust, as a file or SIZE:ROOT
 exit code 0 proved, 1 not proved, 2 wrong arguments, 3 not readable`;
-const [NOT_PROVED, WRONG_ARGUMENTS, UNREADABLE] = [1, 2, 3];
-const ANSWER_MILLIS_MAX = 30000;
-const FAILURES_PRINTED_MAX = 20;
 const HASH = /^[0-9a-f]{64}$/;
 
-const ending = (exitCode, message) => Object.assign(Error(message), { exitCode });
-const isAddress = place => /^https?:\/\//.test(place);
+// Web Crypto hands each hash to another thread, which takes longer than hashing 65 bytes.
+crypto.subtle.digest = async (algorithm, bytes) => createHash(algorithm.replace('-', '')).update(bytes).digest();
 
-/** The text at a path below a site or folder; undefined if there is none. */
-async function load(place, path) {
-  if (!isAddress(place))
-    return readFile(place + path, 'utf8').catch(error => (error.code === 'ENOENT' ? undefined : Promise.reject(error)));
-  // without redirects, so that a site cannot let the operator answer in its name
-  const response = await fetch(new URL(path, place), { redirect: 'manual', signal: AbortSignal.timeout(ANSWER_MILLIS_MAX) });
-  const body = await response.text();
-  if (response.status === 404) return undefined;
-  if (!response.ok) throw Error(`${response.url} answers ${response.status}`);
-  return body;
-}
-
-async function json(place, path) {
-  const body = await load(place, path);
-  if (body === undefined) throw Error(`${place}${path} is not there`);
-  return JSON.parse(body);
+/** An option that was ignored would look like a check that passed. */
+function allowOnly(options, ...names) {
+  const other = Object.keys(options).find(name => !names.includes(name));
+  if (other) throw ending(WRONG_ARGUMENTS, `--${other} does not apply here.\n${USAGE}`);
 }
 
 async function expectedChain(sources) {
   const named = new Set();
   for (const source of sources) {
-    const hash = (isAddress(source) ? (await load(source, '/.well-known/jitrace-chain.txt')) || '' : source).trim().toLowerCase();
+    const stated = isAddress(source) ? await filesAt(new URL(source).origin).read('/.well-known/jitrace-chain.txt') : source;
+    const hash = String(stated).trim().toLowerCase();
     if (!HASH.test(hash)) throw ending(isAddress(source) ? UNREADABLE : WRONG_ARGUMENTS, `${source} gives no hash of 64 hex digits`);
     console.log(`expected chain ${hash}${isAddress(source) ? ', says ' + source : ''}`);
     named.add(hash);
   }
-  if (named.size > 1) throw ending(NOT_PROVED, 'not proved: these are different chains');
+  demand(named.size === 1, 'these are different chains');
   return [...named][0];
 }
 
-const chainOf = async origin => ({
-  genesis: (await json(origin, '/chain/genesis')).genesis,
-  succession: await json(origin, '/chain/succession'),
+const chainOf = async files => ({
+  genesis: (await files.json('/chain/genesis')).genesis,
+  succession: await files.json('/chain/succession'),
 });
 
-async function fromAddress(url) {
-  const item = held(url.pathname);
-  if (!item.code) throw ending(WRONG_ARGUMENTS, 'This address names no code. To check a whole chain, use chain.jar verify.');
-  const exported = await load(url.origin, '/static/chain.json');
-  if (exported) return { ...JSON.parse(exported), ...item, answer: (await json(url.origin, await sitePath(tidy(item.code)))).answer };
-  return { ...item, answer: await json(url.origin, url.pathname + '?format=json'), ...(await chainOf(url.origin)), now: Date.now() };
-}
-
-async function fromFile(file, origin) {
-  const saved = await json(file, '');
-  if (saved.answer) return saved;
-  if (!origin) throw ending(WRONG_ARGUMENTS, 'This answer does not contain the genesis. Add --from with the address of its installation.');
-  return { answer: saved, code: saved.code, ...(await chainOf(origin)) };
-}
-
-/** @param notes the checkpoints that were verified before */
-async function checked({ answer, code, gtin, genesis, succession, now }, pinned, notes) {
-  const found = await verify(answer, { code, gtin, genesis, succession, now, state: answer.state, pinned }, notes);
-  // buyers may erase their city and day
-  const faults = found.steps.filter(step => step.result === 'no' || (step.result === 'none' && step.id !== 'places'));
-  return { ...found, faults: faults.map(step => step.id) };
-}
-
-async function printCheckpoint({ answer, genesis, succession }) {
-  const { checkpoint, blockLeaf } = answer.proof.state;
-  const block = JSON.parse(blockLeaf);
-  const validators = (await successors(genesis, succession)).get(block.set);
-  const signers = [];
-  for (const validator of validators) {
-    if ((await certified(checkpoint, { ...genesis, validators: [validator] })).signers) signers.push(validator.name);
+async function printCheckpoint({ genesis, newest: { note, set, size, root } }) {
+  const names = [];
+  for (const validator of set) {
+    if ((await certified(note, { ...genesis, validators: [validator] })).signers) names.push(validator.name);
   }
-  const { size, root } = await certified(checkpoint, { ...genesis, validators });
-  console.log(`size ${size}, root ${b64(root)}, signed by ${signers.length} of ${validators.length}: ${signers.join(', ')}`);
+  console.log(`size ${size}, root ${b64(root)}, signed by ${names.length} of ${set.length}: ${names.sort().join(', ')}`);
 }
 
-async function checkItem(item, pinned) {
-  const { steps, faults, facts, proved } = await checked(item, pinned);
-  for (const step of steps) console.log(step.result.padEnd(5) + step.id);
-  if (faults.length) throw ending(NOT_PROVED, 'not proved: ' + faults.join(', '));
-  if (steps.some(step => step.id === 'signed')) await printCheckpoint(item);
-  console.log(`proved: ${tidy(item.code)} is ${proved.status || item.answer.state.toLowerCase()}`);
+async function printProved({ signers, proved }, unchecked) {
+  await printCheckpoint(signers);
+  console.log(`proved: ${proved}\nnot checked: ${unchecked}`);
+}
+
+async function printItem(signers, code, { facts, proved }) {
+  if (facts.time) await printCheckpoint(signers);
+  console.log(`proved: ${tidy(code).replace(/\W/g, '?')} is ${proved.status || (facts.time ? 'unknown' : 'mistyped')}`);
   if (facts.time) console.log(`as of block ${facts.height}, ${new Date(facts.time).toISOString()}`);
 }
 
-async function* codesOf(folder) {
-  for (const name of (await readdir(folder + '/codes')).filter(file => file.endsWith('.csv'))) {
-    for await (const line of (await open(`${folder}/codes/${name}`)).readLines()) {
-      const [index, gtin, code] = line.split(',');
-      if (line && index !== 'item') yield { gtin, code };
-    }
-  }
+async function onSite(files, { code, gtin }, pinned) {
+  const site = await siteOf(files, pinned);
+  return printItem(site.signers, code, await site.item({ code: tidy(code), gtin }));
 }
 
-async function faultsOf(item, site, pinned, notes) {
-  const record = await load(site, await sitePath(item.code));
-  if (record === undefined) return ['no record'];
-  try {
-    item.answer = JSON.parse(record).answer;
-    const { faults, proved } = await checked(item, pinned, notes);
-    return faults.length || proved.status ? faults : ['code'];
-  } catch (malformed) {
-    return [malformed.message];
-  }
+async function atAddress(url, options, pinned) {
+  const label = held(url.pathname);
+  if (!label.code) return inLog(filesAt(url.href), options, pinned);
+  allowOnly(options);
+  const server = filesAt(url.origin);
+  if (await server.find('/static/chain.json')) return onSite(server, label, pinned);
+  const answer = await server.json(url.pathname + '?format=json');
+  const signers = await signersOf(await chainOf(server), pinned);
+  return printItem(signers, label.code, await provedAnswer(signers, answer, { ...label, now: Date.now() }));
 }
 
-async function checkExport(folder, site, pinned) {
-  const { genesis, succession } = await json(site, '/static/chain.json');
-  const notes = Object.create(null);
-  let [all, failed, last] = [0, 0];
-  for await (const label of codesOf(folder)) {
-    last = { ...label, genesis, succession };
-    const faults = await faultsOf(last, site, pinned, notes);
-    all++;
-    if (faults.length && ++failed <= FAILURES_PRINTED_MAX) console.log(`no   ${label.code}: ${faults.join(', ')}`);
+async function inSavedFile(saved, options, pinned) {
+  allowOnly(options, 'from', 'code');
+  if (!saved.answer && !options.from)
+    throw ending(WRONG_ARGUMENTS, 'This answer does not contain the genesis. Add --from with the address of its installation.');
+  const signers = await signersOf(saved.answer ? saved : await chainOf(filesAt(options.from)), pinned);
+  const code = options.code ?? saved.code;
+  return printItem(signers, code, await provedAnswer(signers, saved.answer || saved, { code, gtin: saved.gtin }));
+}
+
+async function trustedCheckpoint(since) {
+  const typed = since.match(/^([1-9]\d{0,14}):(\S{43}=)$/);
+  const evidence = typed ? since : String(await filesAt(since).read(''));
+  const [, size, root] = typed || evidence.match(/^.+\r?\n([1-9]\d{0,14})\r?\n(\S{43}=)/) || [];
+  if (!root) throw ending(WRONG_ARGUMENTS, `${since} is no checkpoint. Save /chain/checkpoint, or give SIZE:ROOT.`);
+  return { size: Number(size), root, evidence };
+}
+
+async function inLog(files, options, pinned) {
+  allowOnly(options, 'since');
+  const trusted = options.since === undefined ? { size: 0 } : await trustedCheckpoint(options.since);
+  // first, so that the succession reaches its validators
+  const note = String(await files.read('/chain/checkpoint'));
+  const signers = await signersOf(await chainOf(files), pinned);
+  const checkpoint = await signers.signed(note);
+  const earlier = await readLog(files, checkpoint, trusted.size);
+  if (trusted.size && earlier !== trusted.root) {
+    console.log(`${trusted.evidence}\n${note}`);
+    throw Error('two histories. Keep both checkpoints above, and send them to every validator.');
   }
-  if (failed || !all) throw ending(NOT_PROVED, `not proved: ${failed} of ${all} codes`);
-  await printCheckpoint(last);
-  console.log(`proved: ${all} codes`);
+  const proved = `the signed log adds ${checkpoint.size - trusted.size} leaves to size ${trusted.size}`;
+  return printProved({ signers, proved }, "authors' signatures and the rules");
+}
+
+async function inExport(files, options, pinned) {
+  allowOnly(options, 'from', 'code');
+  const siteFiles = options.from ? filesAt(options.from) : files.below('/site');
+  if (options.code !== undefined) return onSite(siteFiles, options, pinned);
+  const site = (options.from || files.names('/site/').length) && (await siteOf(siteFiles, pinned));
+  return printProved(await checkExport(files, site, pinned), 'tables, links, hidden codes, scripts, and that nothing was left out');
 }
 
 async function main() {
-  const options = { chain: { type: 'string', multiple: true }, from: { type: 'string' } };
-  const { positionals, values } = parseArgs({ options, allowPositionals: true });
-  if (positionals.length !== 1 || !values.chain) throw ending(WRONG_ARGUMENTS, USAGE);
+  const single = { type: 'string' };
+  const { positionals, values } = parseArgs({
+    options: { chain: { ...single, multiple: true }, from: single, code: single, since: single },
+    allowPositionals: true,
+  });
+  const { chain, ...options } = values;
+  if (positionals.length !== 1 || !chain) throw ending(WRONG_ARGUMENTS, USAGE);
   const [what] = positionals;
-  if (/\.zip$/i.test(what)) throw ending(WRONG_ARGUMENTS, 'Unpack an export first. Check a dossier with chain.jar verify.');
-  const pinned = await expectedChain(values.chain);
-  if (isAddress(what)) return checkItem(await fromAddress(new URL(what)), pinned);
-  if ((await stat(what)).isDirectory()) return checkExport(what, values.from || what + '/site', pinned);
-  return checkItem(await fromFile(what, values.from), pinned);
+  const pinned = await expectedChain(chain);
+  if (isAddress(what)) return atAddress(new URL(what), options, pinned);
+  const isFolder = (await stat(what)).isDirectory();
+  if (!isFolder && !/\.zip$/i.test(what)) return inSavedFile(await filesAt(what).json(''), options, pinned);
+  const files = isFolder ? filesAt(what) : zipAt(what);
+  if (!isFolder && (await files.find('/manifest.json'))) {
+    allowOnly(options);
+    return printProved(await checkDossier(files, pinned), 'which item it is of, and that nothing was left out');
+  }
+  if (isFolder && (await files.find('/chain/checkpoint'))) return inLog(files, options, pinned);
+  if (await files.find('/proofs/genesis.json')) return inExport(files, options, pinned);
+  throw ending(WRONG_ARGUMENTS, "This is no export and no mirror. Give a dossier as its ZIP, and a node's folder to chain.jar verify.");
 }
 
 await main().catch(error => {
-  const { exitCode, message, cause } = String(error.code).startsWith('ERR_PARSE_ARGS') ? ending(WRONG_ARGUMENTS, USAGE) : error;
-  console.log(exitCode ? message : `unreadable: ${cause?.message || message}`);
-  process.exitCode = exitCode || UNREADABLE;
+  const failure = String(error.code).startsWith('ERR_PARSE_ARGS') ? ending(WRONG_ARGUMENTS, USAGE) : error;
+  const brokeOff = failure.syscall || failure.cause || failure.name === 'TimeoutError';
+  process.exitCode = failure.exitCode || (brokeOff ? UNREADABLE : NOT_PROVED);
+  if (process.exitCode === WRONG_ARGUMENTS) return console.log(failure.message);
+  const why = failure instanceof TypeError && !brokeOff ? `a field is missing or malformed (${failure.message})` : failure.message;
+  // messages quote what was checked, which must not write a result of its own on the terminal
+  console.log(`${process.exitCode === UNREADABLE ? 'unreadable' : 'not proved'}: ${why.replace(/\p{Cc}/gu, ' ')}`);
 });

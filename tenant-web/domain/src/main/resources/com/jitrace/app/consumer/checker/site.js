@@ -1,11 +1,14 @@
 /* The page of an exported site: finds the record of the code in the address, and shows it if its proof fits. */
-import { chainId, held, sitePath, tidy, verify, wellFormed } from './verifier.js';
+import { provedPassport, provedRecord, schemasOf, signersOf } from './details.js';
+import { chainId, held, sitePath, tidy, wellFormed } from './verifier.js';
 
 if (!crypto.subtle) await import('./digest.js');
 const query = new URLSearchParams(location.search);
 const language = (query.get('lang') || navigator.language).startsWith('zh') ? 'zh-CN' : 'en';
 const { genesis, succession, brand, texts } = await (await fetch('/static/chain.json')).json();
-const say = (key, value) => texts[language][key].replace('{0}', () => value);
+const say = (key, ...values) => texts[language][key].replace(/\{(\d)\}/g, (_, at) => values[at]);
+const pinned = await chainId(genesis);
+const signers = await signersOf({ genesis, succession }, pinned, () => import('./noble-ed25519.js'));
 const COLOURS = { released: 'blue', sold: 'amber', owned: 'amber', consumed: 'amber' };
 
 function element(name, properties, ...children) {
@@ -34,10 +37,39 @@ async function record(name) {
   return response.headers.get('Content-Type')?.includes('html') ? undefined : response.json();
 }
 
-function passportCard(passport) {
-  const { title, stated, fields } = passport[language];
-  const rows = fields.map(([label, value]) => element('div', {}, element('dt', {}, label), element('dd', {}, value)));
-  return card(title, paragraph(stated), element('dl', {}, rows), paragraph(say('site-copy.passport'), 'soft'));
+/** Loaded before the check, so that a broken connection is not taken for a wrong proof. */
+async function schemasFor(passport = []) {
+  const files = new Map();
+  for (const { header } of passport) {
+    const path = `/static/${JSON.parse(header).schema}.json`;
+    const response = await fetch(path);
+    if (!response.ok) throw Error('status ' + response.status);
+    files.set(path, new Uint8Array(await response.arrayBuffer()));
+  }
+  return schemasOf(path => files.get(path));
+}
+
+const notProved = error => [verdict('red', say('site-copy.not-proved'), paragraph(error.message, 'note'))];
+
+/** Later layers replace the values of earlier ones. Only the passport of these goods themselves can end. */
+function passportCard(layers, granularity) {
+  const newest = layers.reduce((one, other) => (other.header.at > one.header.at ? other : one));
+  const rows = new Map(newest.schema.fields.map(field => [field.id]));
+  for (const { schema, values } of layers) {
+    for (const { id, label, choices, symbol } of schema.fields.filter(field => Object.hasOwn(values, field.id))) {
+      const value = choices[values[id]]?.[language] ?? values[id] + (symbol ? '\u00a0' + symbol : '');
+      rows.set(id, element('div', {}, element('dt', {}, label[language]), element('dd', {}, value)));
+    }
+  }
+  const own = layers.at(-1).header;
+  const minute = new Date(newest.header.at).toISOString().slice(0, 16).replace('T', ' ') + ' UTC';
+  return card(
+    newest.schema.title[language],
+    paragraph(say('passport.stated', newest.header.name, minute)),
+    own.granularity === granularity && own.status === 'archived' && paragraph(say('passport.archived')),
+    element('dl', {}, [...rows.values()]),
+    paragraph(say('site-copy.passport'), 'soft'),
+  );
 }
 
 function productCard(sheet) {
@@ -56,12 +88,13 @@ async function item(code, gtin) {
   if (!wellFormed(code)) return [verdict('grey', say('site-copy.mistyped'))];
   const { answer, passport } = (await record(code)) || {};
   if (!answer) return [verdict('red', say('site-copy.unknown', brand))];
-  const pinned = await chainId(genesis);
-  const fallback = () => import('./noble-ed25519.js');
-  const { steps, facts, proved } = await verify(answer, { code, gtin, genesis, succession, pinned, state: answer.state, fallback });
-  if (!proved.steps || steps.some(step => step.result === 'no' || (step.result === 'none' && step.id !== 'places'))) {
-    return [verdict('red', say('site-copy.not-proved'))];
-  }
+  return provedRecord(signers, { answer, passport }, { code, gtin }, await schemasFor(passport)).then(
+    found => itemCards(answer, found),
+    notProved,
+  );
+}
+
+function itemCards(answer, { facts, proved, layers }) {
   const day = new Date(facts.time).toLocaleDateString(language, { dateStyle: 'long' });
   const journey = proved.steps.map(step =>
     [texts[language]['act.' + step.act], step.day, step.city, step.region].filter(Boolean).join(' · '),
@@ -76,7 +109,7 @@ async function item(code, gtin) {
       paragraph(say('site-copy.as-of', day), 'note'),
     ),
     productCard(JSON.parse(answer.proof.sheet)),
-    passport && passportCard(passport),
+    layers.length > 0 && passportCard(layers, 'item'),
     card(say('site-copy.record'), list('ol', journey), paragraph(say('site-copy.proved', pinned), 'soft')),
   ];
 }
@@ -87,8 +120,13 @@ async function content() {
   if (code) return item(tidy(code), gtin);
   const [, model, lot] = path.match(/^\/01\/(\d{8,14})(?:\/10\/([^/]+))?$/) || [];
   if (!model) return [verdict('grey', say('start.title'))];
-  const { product, passport } = (await record(`${model.padStart(14, '0')}/${decodeURIComponent(lot || '')}`)) || {};
-  return passport ? [verdict('grey', product), passportCard(passport)] : [verdict('grey', say('passport.none'))];
+  const goods = { gtin: model.padStart(14, '0'), lot: decodeURIComponent(lot || '') };
+  const { product, passport } = (await record(`${goods.gtin}/${goods.lot}`)) || {};
+  if (!passport) return [verdict('grey', say('passport.none'))];
+  return provedPassport(signers, passport, goods, await schemasFor(passport)).then(
+    layers => [verdict('grey', product), passportCard(layers, lot ? 'batch' : 'model')],
+    notProved,
+  );
 }
 
 const form = element(

@@ -19,4 +19,5 @@ public record TrustPage(
         Optional<LegalText> runners,
         Optional<PublicLicences.LicencePage> licences,
         int number,
-        String checkerHash) {}
+        String checkerHash,
+        String javaCheckerHash) {}

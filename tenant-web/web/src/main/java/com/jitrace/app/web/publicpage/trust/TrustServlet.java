@@ -26,6 +26,8 @@ public class TrustServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     private final byte[] checker = CheckerFiles.program();
+    private final byte[] javaChecker = CheckerFiles.read(CheckerFiles.JAVA_PROGRAM);
+    private final String javaCheckerHash = Hash.over(javaChecker).hex();
     private final transient PublicChainFacts facts;
     private final transient PublicLicences licences;
     private final transient PublishingLegalPages legal;
@@ -50,13 +52,16 @@ public class TrustServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         switch (Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1)) {
             case "" -> page(request, response);
-            case CheckerFiles.PROGRAM -> {
-                response.setContentType("text/javascript");
-                response.setContentLength(checker.length);
-                response.getOutputStream().write(checker);
-            }
+            case CheckerFiles.PROGRAM -> send(checker, "text/javascript", response);
+            case CheckerFiles.JAVA_PROGRAM -> send(javaChecker, "application/java-archive", response);
             default -> response.sendError(HttpServletResponse.SC_NOT_FOUND);
         }
+    }
+
+    private static void send(byte[] file, String type, HttpServletResponse response) throws IOException {
+        response.setContentType(type);
+        response.setContentLength(file.length);
+        response.getOutputStream().write(file);
     }
 
     private void page(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -71,7 +76,8 @@ public class TrustServlet extends HttpServlet {
                 legal.find(LegalKind.VALIDATORS, text.language()),
                 chain.isClosed() ? Optional.empty() : Optional.of(licences.page(number)),
                 number,
-                Hash.over(checker).hex());
+                Hash.over(checker).hex(),
+                javaCheckerHash);
         response.setHeader("Vary", "Accept-Language");
         templates.answer("trust.jte", Map.of("text", text, "page", page), request, response);
     }

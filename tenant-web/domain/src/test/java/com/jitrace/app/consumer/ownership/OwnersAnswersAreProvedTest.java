@@ -1,0 +1,60 @@
+package com.jitrace.app.consumer.ownership;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.jitrace.app.consumer.verification.ProvableVerdict;
+import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.text.Language;
+import com.jitrace.chain.checkpoint.Genesis;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.proof.AnswerCheck;
+import com.jitrace.chain.proof.Label;
+import com.jitrace.chain.proof.LooseJsonReader;
+import com.jitrace.chain.proof.Signers;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The checker accepts the answer at each stage of an ownership, and no answer that hides the stage. */
+class OwnersAnswersAreProvedTest {
+    private final Proving proving = TestOwner.APPLICATION.the(Proving.class);
+
+    @Test
+    void registeredHandedOnAndStolen() {
+        TestOwner first = TestOwner.withAnItem();
+        isProvedUnlessChanged(first, "owned", "\"backing\":\"word\"", "\"backing\":\"sale\"");
+        TestOwner second = first.another();
+        first.presentTo(second);
+        isProvedUnlessChanged(second, "owned", "\"key\":\"" + second.key(), "\"key\":\"" + first.key());
+        TestOwner.done(second.say(OwnersWord.Kind.STOLEN));
+        isProvedUnlessChanged(second, "stolen", "\"stolen\":true", "\"stolen\":false");
+    }
+
+    @Test
+    void whileANewKeyIsAnnounced() {
+        TestOwner owner = TestOwner.withAnItem();
+        OwnerScenes.newKeyIsAnnounced(TestOwner.BAGS, owner.another());
+        isProvedUnlessChanged(owner, "owned", "\"recovery\":", "\"hidden\":");
+    }
+
+    private void isProvedUnlessChanged(TestOwner owner, String status, String words, String changed) {
+        TestOwner.APPLICATION.settleAndPublish();
+        ProvableVerdict found = TestOwner.APPLICATION
+                .the(Verifying.class)
+                .verifyToProve(Optional.empty(), owner.code(), Optional.empty());
+        String answer = VerdictJson.of(found.verdict(), proving.prove(found), Language.ENGLISH)
+                .toString();
+        assertThat(status(answer, owner)).isEqualTo(status);
+        assertThatThrownBy(() -> status(answer.replace(words, changed), owner)).hasMessageStartingWith("shown: ");
+    }
+
+    private String status(String answer, TestOwner owner) {
+        Signers signers = new Signers(Genesis.parse(proving.genesis()), Succession.parse(proving.succession()));
+        return AnswerCheck.check(signers, LooseJsonReader.read(answer.getBytes(UTF_8)), new Label("", owner.code()))
+                .status();
+    }
+}
