@@ -103,7 +103,7 @@
                   <!-- Ed25519 and what it uses -->
                   <artifact>org.bouncycastle:*</artifact>
                   <includes>
-                    <include>META-INF/LICENSE.md</include>
+                    <include>META-INF/LICENSE*</include>
                     <include>org/bouncycastle/math/ec/rfc*/*</include>
                     <include>org/bouncycastle/math/raw/*</include>
                     <include>org/bouncycastle/asn1/*</include>
