@@ -24,6 +24,12 @@ groups:
           severity: critical
         annotations:
           summary: No block can become final. See the page Network.
+      - alert: JiTraceLeaderShunned
+        expr: jitrace_chain_shunned_leaders > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The validators have put out their leader. The page Network says who and why.
       - alert: JiTraceRecordsWait
         expr: jitrace_outbox_lag_seconds > 60
         for: 5m

@@ -105,6 +105,9 @@ public final class BlockBuilder {
         LogFrontier log = parent.log()
                 .append(hashes, (level, index, hash) -> tileHashes.add(new Executed.TileHash(level, index, hash)));
         Tip tip = new Tip(header.height(), leafHash.hex(), time, log);
-        return new Executed(header, parent.log().size(), leaves, batches, changes, tileHashes, tip);
+        boolean halfFull = leaves.size() >= Limits.BLOCK_LEAVES_MAX / 2
+                || bytes >= Limits.BLOCK_BYTES_MAX / 2
+                || touches >= Limits.BLOCK_TOUCHES_MAX / 2;
+        return new Executed(header, parent.log().size(), leaves, batches, changes, tileHashes, tip, halfFull);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param changes sealed, so the nodes of the upper tree are included
  * @param tileHashes hashes that are added to the log's tiles
  * @param tip the end of the chain once the block is certified
+ * @param halfFull whether it uses half or more of a limit of blocks
  */
 public record Executed(
         BlockHeader header,
@@ -21,7 +22,8 @@ public record Executed(
         List<Placed> batches,
         Overlay changes,
         List<TileHash> tileHashes,
-        Tip tip) {
+        Tip tip,
+        boolean halfFull) {
     /** @param firstIndex log index of the batch leaf */
     public record Placed(String batchId, long firstIndex) {}
 

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param disk of the data folder; empty if the blocks are not on a disk, or the disk does not answer
  * @param haltReason why this node has halted, if it has; without paths of files
  * @param evidence the first equivocation of each key that this node found
+ * @param shunned the last time that each validator was put out as the leader since this node's start, the newest first
  */
 public record NetworkState(
         String chainId,
@@ -45,11 +46,13 @@ public record NetworkState(
         Waiting pool,
         Optional<Disk> disk,
         Optional<String> haltReason,
-        List<Evidence> evidence) {
+        List<Evidence> evidence,
+        List<Shunned> shunned) {
     public NetworkState {
         validators = List.copyOf(validators);
         followers = List.copyOf(followers);
         evidence = List.copyOf(evidence);
+        shunned = List.copyOf(shunned);
     }
 
     /**
@@ -96,4 +99,12 @@ public record NetworkState(
      * @param entered whether the chain already flags that validator
      */
     public record Evidence(String validator, String vkey, long size, String first, String second, boolean entered) {}
+
+    /**
+     * A leader that the validators put out.
+     *
+     * @param time when, UTC
+     * @param barred whether it is still kept from leading
+     */
+    public record Shunned(String validator, LeaderFault fault, long time, boolean barred) {}
 }

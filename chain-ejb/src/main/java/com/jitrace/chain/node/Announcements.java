@@ -3,7 +3,7 @@ package com.jitrace.chain.node;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.checkpoint.CheckpointText;
-import com.jitrace.chain.node.propose.OrderedBody;
+import com.jitrace.chain.node.propose.Proposal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -16,11 +16,16 @@ final class Announcements {
     /** A node that is further behind gets the bodies from the ordering. */
     private static final int KEPT_MAX = 2;
 
-    private final Deque<OrderedBody> bodies = new ArrayDeque<>();
+    private final Deque<Proposal> proposals = new ArrayDeque<>();
     private final Deque<CheckpointText> votes = new ArrayDeque<>();
 
-    void sent(OrderedBody body) {
-        keep(bodies, body);
+    void sent(Proposal proposal) {
+        keep(proposals, proposal);
+    }
+
+    /** The newest proposal for the block above this tip. */
+    Optional<Proposal> above(Tip tip) {
+        return proposals.stream().filter(p -> p.height() == tip.height() + 1).findFirst();
     }
 
     void voted(CheckpointText text) {
@@ -37,25 +42,25 @@ final class Announcements {
     }
 
     /** Removes the body of the next block if the leader has voted for it; the chain keeps it executed. */
-    Optional<OrderedBody> ordered(CertifiedChain chain) {
-        for (Optional<OrderedBody> body = next(chain.tip()); body.isPresent(); body = next(chain.tip())) {
-            Optional<Executed> block = chain.successor(body.get());
+    Optional<Proposal> ordered(CertifiedChain chain) {
+        for (Optional<Proposal> next = next(chain.tip()); next.isPresent(); next = next(chain.tip())) {
+            Optional<Executed> block = chain.successor(next.get().body());
             if (block.isPresent() && votes.contains(chain.text(block.get().tip()))) {
                 chain.candidate(block.get());
-                return body;
+                return next;
             }
         }
         return Optional.empty();
     }
 
     /** Removes a body above the tip that has the size of one of the votes. Only its execution shows whether the vote is for it. */
-    private Optional<OrderedBody> next(Tip tip) {
-        bodies.removeIf(body -> body.header().height() <= tip.height());
-        for (OrderedBody body : bodies) {
-            long size = tip.log().size() + body.leaves().size();
-            if (body.header().height() == tip.height() + 1 && votes.stream().anyMatch(v -> v.size() == size)) {
-                bodies.remove(body);
-                return Optional.of(body);
+    private Optional<Proposal> next(Tip tip) {
+        proposals.removeIf(proposal -> proposal.height() <= tip.height());
+        for (Proposal proposal : proposals) {
+            long size = tip.log().size() + proposal.body().leaves().size();
+            if (proposal.height() == tip.height() + 1 && votes.stream().anyMatch(v -> v.size() == size)) {
+                proposals.remove(proposal);
+                return Optional.of(proposal);
             }
         }
         return Optional.empty();

@@ -43,7 +43,9 @@ final class BlockProposer implements Runnable {
     private final VoteSearch votes;
     private Optional<Long> ledTerm = Optional.empty();
     private long proposedAt = Long.MIN_VALUE / 2;
-    private Optional<byte[]> takenUp = Optional.empty();
+    /** How often the present block was proposed again in this term. */
+    private int repeats;
+
     private int searches;
 
     BlockProposer(Node.Parts parts, Chain chain, Pool pool, Outcomes outcomes, Ledger ledger, PeerSync peers) {
@@ -66,7 +68,7 @@ final class BlockProposer implements Runnable {
                 pool.await(IDLE_MILLIS);
                 long height = chain.tip().height();
                 boolean made = step();
-                if (chain.waiting().isPresent()) {
+                if (unfinished().isPresent()) {
                     chain.awaitAfter(height, IDLE_MILLIS);
                 } else if (!made) {
                     TimeUnit.MILLISECONDS.sleep(pool.isEmpty() ? 0 : IDLE_MILLIS / 10);
@@ -102,15 +104,39 @@ final class BlockProposer implements Runnable {
         if (ledTerm.filter(t -> t == term).isEmpty()) {
             ledTerm = Optional.of(term);
             searches = 0;
-            takenUp = Optional.empty();
+            repeats = 0;
             votes.beginRound();
         }
         ordering.members(chain.setInForce().names(), peers.heardLately());
-        Optional<byte[]> waiting = chain.waiting();
-        if (waiting.isPresent()) {
-            return due(now) && proposed(waiting.get());
+        Optional<byte[]> unfinished = unfinished();
+        if (unfinished.isPresent()) {
+            return due(now) && repeated(unfinished.get());
         }
-        return mayPropose() && !takesUp() && produced();
+        repeats = 0;
+        if (!mayPropose() || takesUp()) {
+            return false;
+        }
+        // Others may have voted for what the former leader got ordered, without this node hearing of it.
+        Optional<BlockComparison.Held> held = chain.comparison().held();
+        return held.isPresent() ? proposed(held.get().proposal().body().bytes()) : produced();
+    }
+
+    /** The uncertified block that this node voted for, or proposed in this term. A second one for the height would get it shunned. */
+    private Optional<byte[]> unfinished() {
+        return chain.waiting()
+                .or(() -> ledTerm.flatMap(term ->
+                                chain.comparison().first(term, chain.tip().height() + 1))
+                        .map(proposal -> proposal.body().bytes()));
+    }
+
+    private boolean repeated(byte[] body) throws InterruptedException {
+        if (repeats++ > 0 && votes.isContested()) {
+            // Only the leader of another term may propose the other block.
+            proposedAt = clock.millis();
+            ordering.handOver(peers.successors());
+            return false;
+        }
+        return proposed(body);
     }
 
     /** A block is proposed again until it is certified, for nodes that skipped or lost it. */
@@ -122,7 +148,7 @@ final class BlockProposer implements Runnable {
         if (chain.alone()) {
             return true;
         } else if (!chain.member() || Math.abs(peers.clockAhead()) > CLOCK_MILLIS_MAX) {
-            ordering.handOver(peers.heardLately());
+            ordering.handOver(peers.successors());
             return false;
         }
         return votes.oriented();
@@ -136,10 +162,10 @@ final class BlockProposer implements Runnable {
      * @return true if a search or a proposal is under way
      */
     private boolean takesUp() throws InterruptedException {
-        if (searches >= SEARCHES_MAX && takenUp.isEmpty()) {
+        if (searches >= SEARCHES_MAX) {
             return false;
         }
-        takenUp = votes.waitingElsewhere().or(() -> takenUp).filter(chain::follows);
+        Optional<byte[]> takenUp = votes.waitingElsewhere().filter(peers.proposals()::follows);
         if (takenUp.isPresent()) {
             searches = SEARCHES_MAX;
             if (!proposed(takenUp.get())) {
@@ -148,7 +174,7 @@ final class BlockProposer implements Runnable {
             return true;
         }
         VoteSearch.Search search = votes.search(searches < PATIENT_SEARCHES_MAX);
-        if (search == VoteSearch.Search.NOBODY_VOTED || searches >= SEARCHES_MAX) {
+        if (search == VoteSearch.Search.NOBODY_VOTED) {
             searches = SEARCHES_MAX;
             return false;
         }
@@ -157,6 +183,10 @@ final class BlockProposer implements Runnable {
     }
 
     private boolean proposed(byte[] body) throws InterruptedException {
+        long term = ordering.term();
+        if (!ledTerm.equals(Optional.of(term)) || !peers.proposals().proposing(term, body)) {
+            return false;
+        }
         proposedAt = clock.millis();
         try {
             return ordering.propose(body).get(PROPOSAL_SECONDS_MAX, TimeUnit.SECONDS);

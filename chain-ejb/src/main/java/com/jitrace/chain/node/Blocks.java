@@ -30,7 +30,7 @@ public interface Blocks extends AutoCloseable {
      * Makes durable what was read at the start, and removes an incomplete last write about which nothing was signed. Must be called before the
      * first write, after the caller has verified the blocks.
      */
-    void firm() throws IOException;
+    void makeDurable() throws IOException;
 
     /** Appends block {@code height() + 1} and sets the watermark, both or neither. */
     void append(long firstIndex, byte[] body, Watermark watermark) throws IOException;

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The certified blocks on this node and the state after them. They are replayed at the start, then extended block by block and never changed. Only
- * {@link Chain} uses this class, under its lock; tip and validators may be read without the lock.
+ * The certified blocks on this node and the state after them. They are replayed at the start, then extended block by block and never changed. It is
+ * used under the lock of {@link Chain}; tip and validators may be read without the lock.
  */
 final class CertifiedChain {
     private static final System.Logger LOG = System.getLogger(CertifiedChain.class.getName());
@@ -87,7 +87,7 @@ final class CertifiedChain {
             return Optional.of("the log's root at height " + tip.height() + " is not the one that was signed: "
                     + text(tip) + ", but " + blocks.watermark());
         }
-        blocks.firm();
+        blocks.makeDurable();
         return replay().or(this::missing).or(this::unsettled);
     }
 

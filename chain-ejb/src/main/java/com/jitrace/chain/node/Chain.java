@@ -11,7 +11,6 @@ import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.propose.OrderedBody;
-import com.jitrace.chain.node.propose.Ordering;
 import com.jitrace.chain.signing.OpenedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.validator.Equivocation;
@@ -27,13 +26,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The chain on this node. Each block passes: validate → leaves and watermark durable → sign → send → certificate → state → durable → final.
- * Every write holds this object's lock. Any failure halts the node: it stops voting and reports the reason.
+ * The chain on this node. Each block passes: validate → compare → leaves and watermark durable → sign → send → certificate → state →
+ * durable → final. Every write holds this object's lock. Any failure halts the node: it stops voting and reports the reason.
  */
 final class Chain implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Chain.class.getName());
-    private static final long AHEAD_MILLIS_MAX = 10_000;
-    private static final long HOLD_STEP_MILLIS = 100;
 
     /** Receives events while the lock is held, so implementations must return at once. */
     interface Watcher {
@@ -67,11 +64,12 @@ final class Chain implements AutoCloseable {
     private final InstantSource clock;
     private volatile boolean alone;
     private final Watcher watcher;
+
+    private final BlockComparison comparison;
     private final Votes votes = new Votes();
     private volatile Optional<Pending> pending = Optional.empty();
     private volatile Optional<String> haltReason = Optional.empty();
-    private final PostponedBlock holding = new PostponedBlock();
-    private final Announcements announcements = new Announcements();
+
     /** The last block that clients may see. */
     private volatile Tip shown;
 
@@ -86,6 +84,8 @@ final class Chain implements AutoCloseable {
         this.clock = parts.clock();
         this.alone = parts.peers().names().isEmpty();
         this.watcher = watcher;
+
+        this.comparison = new BlockComparison(identity.name());
         this.shown = certified.tip();
     }
 
@@ -157,78 +157,14 @@ final class Chain implements AutoCloseable {
      * Allows this node to vote. It now has all blocks that were certified at its start; if its disk were an older image, it would have found its
      * own signature in them. A node that started without peers gets here with its first one.
      */
-    synchronized void orient() {
+    synchronized void allowVoting() {
         oriented = true;
         alone = false;
         notifyAll();
     }
 
-    /** Accepts an ordered body, and blocks while it cannot be decided yet. */
-    synchronized Ordering.Taking take(byte[] body) {
-        Ordering.Taking taking = ordered(body);
-        while (taking == Ordering.Taking.LATER && !closed) {
-            try {
-                wait(HOLD_STEP_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return taking;
-            }
-            taking = ordered(body);
-        }
-        return taking;
-    }
-
-    /** Accepts an ordered body. All nodes skip a body that is not a valid successor of the last certified block; it uses no height. */
-    Ordering.Taking ordered(byte[] body) {
-        return OrderedBody.read(body).map(this::ordered).orElse(Ordering.Taking.DONE);
-    }
-
-    private synchronized Ordering.Taking ordered(OrderedBody body) {
-        long height = body.header().height();
-        if (haltReason.isPresent() || closed || height <= tip().height()) {
-            return Ordering.Taking.DONE;
-        } else if (height > tip().height() + 1) {
-            return alone ? Ordering.Taking.DONE : holding.hold(height, clock.millis());
-        } else if (pending.isPresent()) {
-            return Ordering.Taking.DONE;
-        } else if (!oriented && !alone && votes()) {
-            return Ordering.Taking.LATER;
-        }
-        try {
-            Optional<Executed> successor = certified.successor(body);
-            if (successor.isEmpty() || !mayVote(successor.get())) {
-                return Ordering.Taking.DONE;
-            } else if (body.header().time() > clock.millis() + AHEAD_MILLIS_MAX) {
-                // The same body is delivered again until its time has come; keep the result.
-                certified.candidate(successor.get());
-                return Ordering.Taking.LATER;
-            }
-            appendAndVote(successor.get(), body.bytes());
-        } catch (IOException | RuntimeException e) {
-            LOG.log(Level.ERROR, "writing a block", e);
-            halt("writing height " + (tip().height() + 1) + " failed: " + e.getMessage());
-        }
-        return Ordering.Taking.DONE;
-    }
-
-    /** Accepts a body that the leader has sent. It counts as ordered as soon as the leader votes for it. */
-    synchronized void announced(byte[] body) {
-        OrderedBody.read(body).ifPresent(announcements::sent);
-        follow();
-    }
-
-    private void follow() {
-        try {
-            if (pending.isEmpty() && haltReason.isEmpty() && !closed) {
-                announcements.ordered(certified).ifPresent(this::ordered);
-            }
-        } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "executing a block", e);
-            halt("executing height " + (tip().height() + 1) + " failed: " + e.getMessage());
-        }
-    }
-
-    private void appendAndVote(Executed block, byte[] body) throws IOException {
+    /** The caller holds the lock, and has asked {@link #mayVote}. */
+    void appendAndVote(Executed block, byte[] body) throws IOException {
         vote(block, mark -> blocks.append(block.firstIndex(), body, mark));
     }
 
@@ -256,26 +192,19 @@ final class Chain implements AutoCloseable {
         }
     }
 
-    /**
-     * Counts another validator's vote.
-     *
-     * @param leader the ordering's, if this node knows it
-     */
-    synchronized void hear(String sender, Vote vote, Optional<String> leader) {
+    /** Counts another validator's vote. */
+    synchronized void hear(String sender, Vote vote) {
         if (haltReason.isPresent() || closed) {
             return;
         }
         votes.hear(setInForce(), sender, vote).ifPresent(watcher::lied);
-        if (leader.equals(Optional.of(sender))) {
-            announcements.voted(vote.text());
-        }
+
         try {
             count();
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.ERROR, "writing a certificate", e);
             halt("certifying height " + (tip().height() + 1) + " failed: " + e.getMessage());
         }
-        follow();
     }
 
     private void count() throws IOException {
@@ -291,6 +220,7 @@ final class Chain implements AutoCloseable {
 
     private void settle(Executed block, Certificate certificate) throws IOException {
         certified.settle(block, certificate);
+        comparison.release();
         pending = Optional.empty();
         if (alone) {
             // If the certificate is lost, the next start signs the same one.
@@ -344,13 +274,6 @@ final class Chain implements AutoCloseable {
         return certified.refusal(batch, clock.millis());
     }
 
-    /** Whether a body is a valid next block. */
-    synchronized boolean follows(byte[] body) {
-        return OrderedBody.read(body)
-                .filter(b -> certified.judge(b.leaves()) instanceof BlockValidation.Valid)
-                .isPresent();
-    }
-
     /** The validators that sign the next block. */
     ValidatorSet setInForce() {
         return certified.setInForce();
@@ -372,7 +295,7 @@ final class Chain implements AutoCloseable {
     }
 
     /** Whether this node votes at the next height. Heights that were settled or seen already need no votes, because their certificates exist. */
-    private boolean votes() {
+    boolean votes() {
         return member() && certified.era() == certified.presentEra() && tip().height() >= blocks.expected();
     }
 
@@ -380,7 +303,7 @@ final class Chain implements AutoCloseable {
      * Whether this node may vote for the block. If not, the block must not be written, because it would wait for this node's vote for ever: the
      * node is not a validator, or it has signed something else at this or a later height.
      */
-    private boolean mayVote(Executed block) {
+    boolean mayVote(Executed block) {
         if (!member()) {
             if (alone) {
                 halt("this node's key is not in the validator set of height " + (tip().height() + 1)
@@ -388,12 +311,43 @@ final class Chain implements AutoCloseable {
             }
             return false;
         }
-        return alone || votes() && blocks.watermark().allows(certified.era(), certified.text(block.tip()));
+        return alone || (votes() && blocks.watermark().allows(certified.era(), certified.text(block.tip())));
     }
 
     /** Remembers the block that this node is about to propose, so that it is not executed again when it returns from the ordering. */
     synchronized void candidate(Executed block) {
         certified.candidate(block);
+    }
+
+    /** Use it only with this object's lock. */
+    CertifiedChain certified() {
+        return certified;
+    }
+
+    synchronized boolean isClosed() {
+        return closed;
+    }
+
+    synchronized boolean isCaughtUp() {
+        return oriented;
+    }
+
+    /** Whether this node works, and no block waits for votes here. */
+    synchronized boolean isFree() {
+        return pending.isEmpty() && haltReason.isEmpty() && !closed;
+    }
+
+    /** Votes for the ordered block once a quorum has got it from the leader of this term. */
+    synchronized void voteIfConfirmed(long term) throws IOException {
+        Optional<BlockComparison.Held> confirmed = comparison.confirmed(term, setInForce(), votes);
+        if (confirmed.isPresent()) {
+            appendAndVote(
+                    confirmed.get().block(), confirmed.get().proposal().body().bytes());
+        }
+    }
+
+    BlockComparison comparison() {
+        return comparison;
     }
 
     Tip tip() {

@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 /** A node: accepts batches, makes and certifies blocks, answers queries. {@link #close} stops its threads and closes its parts. */
 public final class Node implements ChainGateway, AutoCloseable {
@@ -126,6 +125,7 @@ public final class Node implements ChainGateway, AutoCloseable {
         public void certified(Executed block) {
             lags.certified(block.header().time(), parts.clock().millis());
             block.batches().forEach(b -> pool.remove(b.batchId()));
+            peers.leader().certified(block);
             asValidator(chain.member());
         }
 
@@ -149,7 +149,7 @@ public final class Node implements ChainGateway, AutoCloseable {
     /** Recovers from disk and starts working. A node that has to halt starts too, but does not vote. */
     public static Node start(Parts parts) {
         Node node = new Node(parts);
-        node.begin(node.chain::take);
+        node.begin(node.peers.proposals()::take);
         node.threads.forEach(Thread::start);
         return node;
     }
@@ -157,11 +157,11 @@ public final class Node implements ChainGateway, AutoCloseable {
     /** A node without threads of its own, for simulations and tests: the caller drives it with {@link #step}, and no call waits. */
     static Node assemble(Parts parts) {
         Node node = new Node(parts);
-        node.begin(node.chain::ordered);
+        node.begin(node.peers.proposals()::ordered);
         return node;
     }
 
-    private void begin(Function<byte[], Ordering.Taking> taking) {
+    private void begin(Ordering.Consumer taking) {
         chain.recover();
         validating.set(parts.state().tip().isPresent() && chain.member());
         parts.peers().start(peers);
@@ -170,13 +170,13 @@ public final class Node implements ChainGateway, AutoCloseable {
         }
         parts.ordering().start(new Ordering.Consumer() {
             @Override
-            public Ordering.Taking ordered(byte[] body) {
-                return taking.apply(body);
+            public Ordering.Taking ordered(long term, byte[] body) {
+                return taking.ordered(term, body);
             }
 
             @Override
-            public void announced(byte[] body) {
-                chain.announced(body);
+            public void announced(long term, byte[] body) {
+                peers.proposals().announced(term, body);
             }
         });
     }

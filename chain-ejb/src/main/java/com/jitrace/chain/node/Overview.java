@@ -74,7 +74,8 @@ final class Overview {
                 pool.fill(),
                 disk(),
                 haltReason.map(Overview::withoutPaths),
-                lies.stream().limit(EVIDENCE_MAX).map(this::evidence).toList());
+                lies.stream().limit(EVIDENCE_MAX).map(this::evidence).toList(),
+                peers.shunned().history(now));
     }
 
     private Optional<Standstill> standstill(Optional<String> haltReason) {

@@ -35,6 +35,9 @@ final class PeerSync implements Runnable, Peers.Listener {
     private final PeerQuestions questions;
     private final BatchForwarder batches;
     private final VoteSearch votes;
+    private final ShunnedLeaders shunned;
+    private final LeaderWatch leader;
+    private final ProposalIntake proposals;
 
     private volatile long toldAt = Long.MIN_VALUE / 2;
     private long behindAt = -1;
@@ -52,6 +55,21 @@ final class PeerSync implements Runnable, Peers.Listener {
         this.questions = new PeerQuestions(clock);
         this.batches = new BatchForwarder(parts, chain, pool, outcomes, intake, questions);
         this.votes = new VoteSearch(parts, chain, states, questions, this::tell);
+        this.shunned = new ShunnedLeaders(self);
+        this.leader = new LeaderWatch(parts, chain, pool, states, shunned);
+        this.proposals = new ProposalIntake(parts, chain, leader::failed);
+    }
+
+    ProposalIntake proposals() {
+        return proposals;
+    }
+
+    LeaderWatch leader() {
+        return leader;
+    }
+
+    ShunnedLeaders shunned() {
+        return shunned;
     }
 
     BatchForwarder batches() {
@@ -85,14 +103,18 @@ final class PeerSync implements Runnable, Peers.Listener {
         }
         if (!begun && votes.oriented()) {
             begun = true;
-            chain.orient();
+            chain.allowVoting();
         }
         long now = clock.millis();
         if (now - toldAt >= STANDING_MILLIS || now < toldAt) {
             tell(0);
+            proposals.tellReceived();
         }
         catchUp(now);
         batches.offerWaiting();
+        if (begun) {
+            leader.tick();
+        }
     }
 
     /** The next block would make the last certificate durable; this does it if none came for a tick. */
@@ -116,7 +138,7 @@ final class PeerSync implements Runnable, Peers.Listener {
         }
         PeerMessage.Standing standing = chain.standing(asks, 0);
         toldAt = standing.clock();
-        peers.names().forEach(name -> peers.send(name, standing));
+        peers.sendToAll(standing);
     }
 
     /** Asks a node that is ahead for blocks. Waits one tick first, because the certificate of the next block may just be arriving. */
@@ -138,13 +160,16 @@ final class PeerSync implements Runnable, Peers.Listener {
     @Override
     public void heard(String from, PeerMessage message) {
         if (message instanceof PeerMessage.Standing standing) {
-            states.hear(from, standing, clock.millis());
-            standing.vote()
-                    .flatMap(Vote::parse)
-                    .ifPresent(vote -> chain.hear(from, vote, parts.ordering().leader()));
+            // The vote of a shunned validator counts for a certificate, but must not steer a new leader.
+            states.hear(from, leader.shuns(from) ? standing.withoutVote() : standing, clock.millis());
+            standing.vote().flatMap(Vote::parse).ifPresent(vote -> proposals.hear(from, vote));
             if (standing.asks() != 0) {
                 peers.send(from, chain.standing(0, standing.asks()));
             }
+        } else if (message instanceof PeerMessage.Received received) {
+            proposals.compare(from, received);
+        } else if (message instanceof PeerMessage.Complaint complaint) {
+            shunned.hear(from, complaint, clock.millis());
         } else if (message instanceof PeerMessage.Ask ask) {
             peers.send(from, blocks(ask.fromHeight()));
         } else if (message instanceof PeerMessage.Blocks blocks) {
@@ -189,7 +214,9 @@ final class PeerSync implements Runnable, Peers.Listener {
             adopting.decrementAndGet();
         }
         long height = chain.tip().height();
-        votes.found(blocks.waiting());
+        if (!leader.shuns(from)) {
+            votes.found(blocks.waiting());
+        }
         if (height > before) {
             questions.asked();
         }
@@ -209,6 +236,11 @@ final class PeerSync implements Runnable, Peers.Listener {
     /** The nodes, validators or not, that sent a message lately. */
     List<String> heardLately() {
         return states.heardSince(clock.millis() - PeerStates.SILENCE_MILLIS_MAX);
+    }
+
+    /** The nodes that could lead instead of this one. */
+    List<String> successors() {
+        return heardLately().stream().filter(name -> !leader.shuns(name)).toList();
     }
 
     long clockAhead() {

@@ -1,10 +1,12 @@
 package com.jitrace.chain.node;
 
 import com.jitrace.chain.block.BlockBody;
+import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.PeerStates;
 import com.jitrace.chain.node.peer.Peers;
+import com.jitrace.chain.validator.Vote;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +92,18 @@ final class VoteSearch {
         }
         peers.send(questions.next(voters), new PeerMessage.Ask(chain.tip().height() + 1));
         return Search.ASKED;
+    }
+
+    /** Whether a validator says that it voted for another next block than the one that this node has. */
+    boolean isContested() {
+        Optional<String> own = chain.standing(0, 0)
+                .vote()
+                .flatMap(Vote::parse)
+                .map(Vote::text)
+                .or(() -> chain.comparison().held().map(BlockComparison.Held::text))
+                .map(CheckpointText::text);
+        return states.votes(chain.setInForce().names(), chain.tip().log().size()).stream()
+                .anyMatch(text -> !own.equals(Optional.of(text)));
     }
 
     /** Remembers the uncertified block that another node sent. */

@@ -13,6 +13,8 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -86,6 +88,15 @@ public final class MutualTls {
     public void mustBe(String name, SSLSocket socket) throws IOException {
         if (!socket.getSession().getPeerCertificates()[0].equals(known.of(name))) {
             throw new IOException("whoever says that it is " + name + " has the certificate of another node");
+        }
+    }
+
+    /** Whether the peer of this session presented that node's certificate. */
+    public boolean isOf(String name, SSLSession session) {
+        try {
+            return session.getPeerCertificates()[0].equals(known.certificates.get(name));
+        } catch (SSLPeerUnverifiedException withoutCertificate) {
+            return false;
         }
     }
 

@@ -89,6 +89,11 @@ public final class Votes {
                 && one.origin().equals(other.origin());
     }
 
+    /** Whether this validator has sent a vote for this text. The signature is not verified. */
+    public boolean claims(Vkey vkey, CheckpointText text) {
+        return of(vkey).stream().anyMatch(h -> h.vote.text().equals(text));
+    }
+
     /** The certificate for this text, once a quorum of the set has signed it: just a quorum of lines, in the set's order. */
     public Optional<Certificate> certificate(ValidatorSet set, CheckpointText text) {
         int quorum = set.quorum();

@@ -32,7 +32,7 @@ public abstract class BlocksContract {
     @BeforeEach
     void begin() throws Exception {
         blocks = open();
-        blocks.firm();
+        blocks.makeDurable();
     }
 
     @AfterEach
@@ -55,7 +55,7 @@ public abstract class BlocksContract {
         if (lasting()) {
             blocks.close();
             blocks = open();
-            blocks.firm();
+            blocks.makeDurable();
         }
     }
 

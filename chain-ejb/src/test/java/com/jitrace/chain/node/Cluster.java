@@ -5,6 +5,7 @@ import static com.jitrace.chain.ledger.World.key;
 import static com.jitrace.chain.ledger.World.party;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.checkpoint.Certificate;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.ValidatorSet;
@@ -35,6 +36,7 @@ abstract class Cluster {
     final List<Member> members = new ArrayList<>();
     final Set<String> cut = new HashSet<>();
     final List<byte[]> order = new ArrayList<>();
+    private final List<Long> terms = new ArrayList<>();
     final List<Runnable> network = new ArrayList<>();
     final Genesis genesis = new Genesis(
             0,
@@ -58,9 +60,10 @@ abstract class Cluster {
         MemoryBlocks blocks = new MemoryBlocks();
         MemoryState state = new MemoryState();
         Optional<Node> node = Optional.empty();
-        Consumer consumer = body -> Taking.DONE;
+        Consumer consumer = (ofTerm, body) -> Taking.DONE;
         Listener listener = (from, message) -> {};
         int applied;
+        Set<String> shunned = Set.of();
 
         Member(String name) {
             this.name = name;
@@ -80,7 +83,7 @@ abstract class Cluster {
             while (node.isPresent()
                     && !cut.contains(name)
                     && applied < order.size()
-                    && consumer.ordered(order.get(applied)) == Taking.DONE) {
+                    && consumer.ordered(terms.get(applied), order.get(applied)) == Taking.DONE) {
                 applied++;
             }
         }
@@ -116,8 +119,14 @@ abstract class Cluster {
         }
 
         @Override
+        public void shun(Set<String> names) {
+            shunned = names;
+        }
+
+        @Override
         public CompletableFuture<Boolean> propose(byte[] body) {
             order.add(body);
+            terms.add(term);
             return CompletableFuture.completedFuture(true);
         }
 
@@ -182,6 +191,14 @@ abstract class Cluster {
             List<Runnable> due = new ArrayList<>(network);
             network.clear();
             due.forEach(Runnable::run);
+        }
+    }
+
+    /** Tells a member that these others got the last block, as they would just before they were cut off. */
+    void confirm(String to, String... others) {
+        byte[] body = order.getLast();
+        for (String other : others) {
+            member(to).listener.heard(other, PeerMessage.Received.of(term, BlockBody.height(body), body));
         }
     }
 

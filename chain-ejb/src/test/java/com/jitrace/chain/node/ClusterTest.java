@@ -83,6 +83,8 @@ class ClusterTest extends Cluster {
         cut.add("v4");
         SignedBatch batch = submitted("v1", "brand");
         turns(1);
+        confirm("v1", "v3");
+        confirm("v2", "v3");
         int end = order.size();
         turns(3);
         assertThat(member("v1").blocks.height()).isEqualTo(height + 1);
@@ -109,6 +111,7 @@ class ClusterTest extends Cluster {
         cut.add("v4");
         submitted("v1", "brand");
         turns(3);
+        confirm("v1", "v2", "v3");
         Member stray = member("v1");
         long height = stray.blocks.height();
         byte[] voted = stray.blocks.body(height);
@@ -145,8 +148,8 @@ class ClusterTest extends Cluster {
         turns(1);
         Member late = member("v4");
         late.applied = second;
-        assertThat(late.consumer.ordered(order.get(second))).isEqualTo(Ordering.Taking.LATER);
-        assertThat(late.consumer.ordered(order.get(second))).isEqualTo(Ordering.Taking.LATER);
+        assertThat(late.consumer.ordered(term, order.get(second))).isEqualTo(Ordering.Taking.LATER);
+        assertThat(late.consumer.ordered(term, order.get(second))).isEqualTo(Ordering.Taking.LATER);
         cut.clear();
         turns(20);
         assertAllEqual();

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Delivers proposed bodies at once, in the order of the proposals. */
 public final class DirectOrdering implements Ordering {
-    private Consumer consumer = body -> Taking.DONE;
+    private Consumer consumer = (ofTerm, body) -> Taking.DONE;
 
     @Override
     public synchronized void start(Consumer to) {
@@ -21,7 +21,7 @@ public final class DirectOrdering implements Ordering {
 
     @Override
     public synchronized CompletableFuture<Boolean> propose(byte[] body) {
-        consumer.ordered(body);
+        consumer.ordered(term(), body);
         return CompletableFuture.completedFuture(true);
     }
 

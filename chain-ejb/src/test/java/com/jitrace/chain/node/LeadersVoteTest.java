@@ -22,7 +22,7 @@ class LeadersVoteTest extends Cluster {
     }
 
     private void announce(String... names) {
-        List.of(names).forEach(name -> member(name).consumer.announced(order.getLast()));
+        List.of(names).forEach(name -> member(name).consumer.announced(term, order.getLast()));
         deliver();
     }
 
@@ -35,6 +35,8 @@ class LeadersVoteTest extends Cluster {
 
     @Test
     void followersVoteWhenTheLeaderHasWhicheverComesFirst() {
+        confirm("v1", "v4");
+        confirm("v2", "v4");
         announce("v2");
         assertThat(member("v2").blocks.watermark().height()).isEqualTo(height);
         member("v1").apply();

@@ -33,7 +33,7 @@ public class MemoryBlocks implements Blocks {
     }
 
     @Override
-    public void firm() {
+    public void makeDurable() {
         // nothing to make durable
     }
 

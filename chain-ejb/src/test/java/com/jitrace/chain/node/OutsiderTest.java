@@ -67,9 +67,14 @@ class OutsiderTest {
         Chain chain = new Chain(parts, world.ledger, id -> Optional.empty(), new Unwatched());
         chain.recover();
         String set = world.genesis.validatorSet().hash().hex();
-        chain.ordered(new BlockBuilder(world.ledger, chain.tip(), state.state(), World.START)
-                .close(0, "v1", set)
-                .body());
+        new ProposalIntake(parts, chain, (term, fault) -> {
+                    throw new AssertionError(fault);
+                })
+                .ordered(
+                        1,
+                        new BlockBuilder(world.ledger, chain.tip(), state.state(), World.START)
+                                .close(0, "v1", set)
+                                .body());
         assertThat(blocks.height()).isZero();
         assertThat(chain.haltReason()).hasValueSatisfying(why -> assertThat(why).contains("does not vote"));
     }

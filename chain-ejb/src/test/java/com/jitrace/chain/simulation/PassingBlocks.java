@@ -40,8 +40,8 @@ public class PassingBlocks implements Blocks {
     }
 
     @Override
-    public void firm() throws IOException {
-        blocks.firm();
+    public void makeDurable() throws IOException {
+        blocks.makeDurable();
     }
 
     @Override

@@ -14,7 +14,7 @@ import javax.tools.ToolProvider;
 /**
  * A deliberate mistake in one place of the product's code. The simulation must find it.
  *
- * @param name a short description; the manual lists the same ones
+ * @param name a short description
  * @param file path below com/jitrace/chain
  * @param text the code to replace; it must occur exactly once in the file
  * @param instead the faulty code
@@ -86,8 +86,8 @@ public record PlantedBug(String name, String file, String text, String instead, 
                         Promise.C12),
                 bug(
                         "a failed write is only logged",
-                        "node/Chain.java",
-                        "            halt(\"writing height \" + (tip().height() + 1) + \" failed: \" + e.getMessage());\n",
+                        "node/ProposalIntake.java",
+                        "chain.halt(\"writing height \" + nextHeight() + \" failed: \" + cause.getMessage());",
                         "",
                         Promise.C12),
                 bug(

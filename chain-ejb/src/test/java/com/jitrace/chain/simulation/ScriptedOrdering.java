@@ -23,7 +23,7 @@ final class ScriptedOrdering implements Ordering {
     private final SimulatedClock clock;
     private final List<byte[]> history = new ArrayList<>();
     private final List<byte[]> delayed = new ArrayList<>();
-    private Consumer consumer = body -> Taking.DONE;
+    private Consumer consumer = (ofTerm, body) -> Taking.DONE;
     private long delivered;
     private boolean honest;
 
@@ -60,7 +60,7 @@ final class ScriptedOrdering implements Ordering {
 
     private void apply(byte[] body) {
         delivered++;
-        while (consumer.ordered(body) == Taking.LATER) {
+        while (consumer.ordered(term(), body) == Taking.LATER) {
             List<byte[]> leaves = BlockBody.decode(body);
             clock.notBefore(BlockHeader.parse(leaves.get(leaves.size() - 1)).time() - HELD_MILLIS);
         }

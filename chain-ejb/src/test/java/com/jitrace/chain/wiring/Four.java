@@ -64,6 +64,10 @@ final class Four implements AutoCloseable {
         volatile boolean up;
         long clockAheadMillis;
         String classPath = ChildJvm.CLASS_PATH;
+        Class<?> program = FourSubject.class;
+        /** When the last of its batches that became final was due, milliseconds UTC. */
+        volatile long lastFinalDue;
+
         private volatile boolean silent;
         private volatile boolean killed;
         Optional<NewMember.Joined> joined = Optional.empty();
@@ -79,7 +83,7 @@ final class Four implements AutoCloseable {
         void start() throws IOException {
             Process started = ChildJvm.of(
                             classPath,
-                            FourSubject.class,
+                            program,
                             List.of(
                                     home.toString(),
                                     operator.toString(),
@@ -119,14 +123,16 @@ final class Four implements AutoCloseable {
         private void heard(String line) {
             String[] words = line.split(" ");
             switch (words[0]) {
-                case "FINAL" ->
+                case "FINAL" -> {
+                    lastFinalDue = Long.parseLong(words[4]);
                     finals.put(
                             words[1],
                             new Final(
                                     Long.parseLong(words[2]),
                                     Long.parseLong(words[3]),
-                                    Long.parseLong(words[4]),
+                                    lastFinalDue,
                                     System.currentTimeMillis()));
+                }
                 case "BUSY" -> {
                     busy = line;
                     busyAt = System.currentTimeMillis();

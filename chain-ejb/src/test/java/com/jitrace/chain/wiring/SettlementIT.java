@@ -57,7 +57,7 @@ class SettlementIT {
             this.others = others;
         }
 
-        private Consumer consumer = body -> Taking.DONE;
+        private Consumer consumer = (ofTerm, body) -> Taking.DONE;
         private Listener listener = (from, message) -> {};
 
         @Override
@@ -227,7 +227,11 @@ class SettlementIT {
             }
             List<byte[]> bodies = List.of(block(highest, 0), block(highest, 1));
             for (int at = 0; at < archives.size(); at++) {
-                orders.get(at).consumer.ordered(bodies.get(at / 2));
+                OneOrder order = orders.get(at);
+                byte[] body = bodies.get(at / 2);
+                order.consumer.ordered(1, body);
+                order.others.forEach(
+                        other -> order.listener.heard(other, PeerMessage.Received.of(1, blocks.size() + 1L, body)));
                 Blocks its = archives.get(at).blocks();
                 assertThat(its.height())
                         .as("v" + (at + 1) + " voted for its block")

@@ -23,6 +23,11 @@ final class NetworkShape {
                 .with("pool", pool(state.pool()))
                 .with("quorum", quorum(state))
                 .with("self", state.self())
+                .with(
+                        "shunned",
+                        new Json.Array(state.shunned().stream()
+                                .<Json>map(NetworkShape::shunned)
+                                .toList()))
                 .with("size", state.size())
                 .with(
                         "followers",
@@ -88,5 +93,13 @@ final class NetworkShape {
                 .with("size", evidence.size())
                 .with("validator", evidence.validator())
                 .with("vkey", evidence.vkey());
+    }
+
+    private static CanonicalJson shunned(NetworkState.Shunned leader) {
+        return CanonicalJson.EMPTY
+                .with("barred", new Json.Flag(leader.barred()))
+                .with("fault", leader.fault().code())
+                .with("time", leader.time())
+                .with("validator", leader.validator());
     }
 }

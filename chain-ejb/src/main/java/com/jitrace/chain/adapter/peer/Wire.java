@@ -5,6 +5,7 @@ import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.signing.SignedBatch;
 import java.io.ByteArrayInputStream;
@@ -34,10 +35,49 @@ final class Wire {
     private static final int BLOCKS = 3;
     private static final int OFFER = 4;
     private static final int ANSWERS = 5;
+    private static final String RECEIVED = "received";
+    private static final String COMPLAINT = "complaint";
 
     private Wire() {}
 
     static byte[] encode(PeerMessage message) {
+        return written(
+                switch (message) {
+                    case PeerMessage.Received block ->
+                        wrapped(RECEIVED, block.term() + " " + block.height() + " " + block.hash());
+                    case PeerMessage.Complaint complaint ->
+                        wrapped(
+                                COMPLAINT,
+                                complaint.leader() + " " + complaint.fault().name());
+                    default -> message;
+                });
+    }
+
+    /** Released nodes hang up on an unknown kind of message, but ignore an answer about an unknown batch. So further kinds travel as such answers. */
+    private static PeerMessage wrapped(String kind, String fields) {
+        return new PeerMessage.Answers(Map.of(kind, new Refusal(Reason.LIMIT, -1, fields)));
+    }
+
+    private static PeerMessage unwrapped(Map<String, Refusal> refusals) {
+        if (refusals.containsKey(RECEIVED)) {
+            String[] fields = fields(refusals.get(RECEIVED), 3);
+            return new PeerMessage.Received(Long.parseLong(fields[0]), Long.parseLong(fields[1]), fields[2]);
+        } else if (refusals.containsKey(COMPLAINT)) {
+            String[] fields = fields(refusals.get(COMPLAINT), 2);
+            return new PeerMessage.Complaint(fields[0], LeaderFault.valueOf(fields[1]));
+        }
+        return new PeerMessage.Answers(refusals);
+    }
+
+    private static String[] fields(Refusal wrapper, int count) {
+        String[] fields = wrapper.detail().split(" ", count);
+        if (fields.length < count || wrapper.detail().length() > DETAIL_BYTES_MAX) {
+            throw Malformed.form("not " + count + " short fields");
+        }
+        return fields;
+    }
+
+    private static byte[] written(PeerMessage message) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             if (message instanceof PeerMessage.Standing standing) {
@@ -142,7 +182,7 @@ final class Wire {
             Reason reason = Reason.valueOf(text(in));
             refusals.put(batchId, new Refusal(reason, in.readInt(), text(in)));
         }
-        return new PeerMessage.Answers(refusals);
+        return unwrapped(refusals);
     }
 
     private static int count(DataInputStream in) throws IOException {

@@ -111,17 +111,18 @@ final class BlockMachine extends BaseStateMachine {
     @Override
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
         ByteString body = entry.getStateMachineLogEntry().getLogData();
-        announcing.execute(() -> consumer.ifPresent(c -> c.announced(body.toByteArray())));
+        announcing.execute(() -> consumer.ifPresent(c -> c.announced(entry.getTerm(), body.toByteArray())));
         return super.startTransaction(entry, role);
     }
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = transaction.getLogEntry();
         byte[] body = transaction.getStateMachineLogEntry().getLogData().toByteArray();
         // This call blocks while the body cannot be decided yet, which delays all later ones. If the node stops
         // meanwhile, the body counts as applied, and Raft may delete it.
-        consumer.ifPresent(c -> c.ordered(body));
-        LogEntryProto entry = transaction.getLogEntry();
+        consumer.ifPresent(c -> c.ordered(entry.getTerm(), body));
+
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         return CompletableFuture.completedFuture(Message.EMPTY);
     }

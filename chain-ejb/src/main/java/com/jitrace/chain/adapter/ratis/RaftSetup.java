@@ -41,8 +41,10 @@ final class RaftSetup {
     private final RatisOrdering.Settings settings;
     private final RaftGroupId groupId;
     private final Membership membership;
+    private final RaftCallFilter filter;
 
-    RaftSetup(RatisOrdering.Settings settings, RaftGroupId groupId, Membership membership) {
+    RaftSetup(RatisOrdering.Settings settings, RaftGroupId groupId, Membership membership, RaftCallFilter filter) {
+        this.filter = filter;
         this.settings = settings;
         this.groupId = groupId;
         this.membership = membership;
@@ -92,6 +94,7 @@ final class RaftSetup {
 
     private Parameters parameters() {
         Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, services) -> server.intercept(filter));
         settings.tls()
                 .ifPresent(tls ->
                         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keys(), tls.trust(), true)));

@@ -116,9 +116,10 @@ public final class RatisOrdering implements Ordering {
     private final AtomicLong calls = new AtomicLong();
     private final Membership membership;
     private final RaftSetup setup;
+    private final RaftCallFilter filter;
     private volatile BlockMachine machine = new BlockMachine();
     private volatile RaftServer server;
-    private Consumer consumer = body -> Taking.DONE;
+    private Consumer consumer = (term, body) -> Taking.DONE;
     private long begunAt = System.nanoTime();
     private boolean left;
     private CompletableFuture<Boolean> handingOver = CompletableFuture.completedFuture(true);
@@ -131,7 +132,8 @@ public final class RatisOrdering implements Ordering {
                 Hash.over(group.getBytes(StandardCharsets.US_ASCII)).bytes()));
         this.peerId = RaftPeerId.valueOf(settings.peer());
         this.membership = new Membership(settings.peer(), settings.addresses(), System::nanoTime);
-        this.setup = new RaftSetup(settings, groupId, membership);
+        this.filter = new RaftCallFilter(settings.tls());
+        this.setup = new RaftSetup(settings, groupId, membership, filter);
         this.server = setup.server(machine);
     }
 
@@ -333,6 +335,11 @@ public final class RatisOrdering implements Ordering {
             LOG.log(Level.WARNING, "a proposal was not taken: {0}", String.valueOf(e.getMessage()));
             return CompletableFuture.completedFuture(false);
         }
+    }
+
+    @Override
+    public void shun(Set<String> names) {
+        filter.shun(names);
     }
 
     @Override

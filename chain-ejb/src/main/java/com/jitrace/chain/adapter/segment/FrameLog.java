@@ -47,12 +47,12 @@ final class FrameLog implements AutoCloseable {
     private Optional<String> corrupt = Optional.empty();
     private Optional<Disk.Open> out = Optional.empty();
     private long allocated;
-    private boolean firm;
+    private boolean durable;
     private boolean unsynced;
-    /** Frames that the file lacks and the journal has, until {@link #firm} writes them. */
+    /** Frames that the file lacks and the journal has, until {@link #makeDurable} writes them. */
     private final Map<Long, ByteBuffer> redone = new ConcurrentHashMap<>();
     /** The first frame that was read and may not be durable, if that is not just the last one. */
-    private long doubtfulFrom = Long.MAX_VALUE;
+    private long firstUnsyncedFrame = Long.MAX_VALUE;
 
     private FrameLog(Disk disk, Path folder, Kind kind, String chainId) {
         this.disk = disk;
@@ -123,12 +123,12 @@ final class FrameLog implements AutoCloseable {
     }
 
     /**
-     * Takes a frame from the journal, before {@link #firm}: the log has it from now on. Changes no file.
+     * Takes a frame from the journal, before {@link #makeDurable}: the log has it from now on. Changes no file.
      *
      * @return false if the log has another frame there, or lacks an earlier one or the file for it
      */
     boolean redo(long number, long first, byte[] payload) throws IOException {
-        doubtfulFrom = Math.min(doubtfulFrom, number);
+        firstUnsyncedFrame = Math.min(firstUnsyncedFrame, number);
         ByteBuffer frame = FrameScan.encode(number, first, payload);
         if (number <= index.size()) {
             return frame.equals(frame(number));
@@ -145,11 +145,11 @@ final class FrameLog implements AutoCloseable {
      * was read may exist only in memory: its writer may have been killed before the sync, or the sync failed, after which Linux treats the data as
      * written. So the last frame, and each one that the journal has, is written again with the same bytes.
      */
-    void firm() throws IOException {
+    void makeDurable() throws IOException {
         if (index.hasFile()) {
             firmFile();
         }
-        firm = true;
+        durable = true;
     }
 
     private void firmFile() throws IOException {
@@ -159,7 +159,7 @@ final class FrameLog implements AutoCloseable {
             file.truncate(index.end());
             torn = Optional.empty();
         }
-        for (long number = Math.max(1, Math.min(doubtfulFrom, index.size())); number <= index.size(); number++) {
+        for (long number = Math.max(1, Math.min(firstUnsyncedFrame, index.size())); number <= index.size(); number++) {
             FrameIndex.Place place = index.place(number);
             if (place.file().equals(index.lastFile())) {
                 file.write(place.offset(), frame(number));
@@ -265,7 +265,7 @@ final class FrameLog implements AutoCloseable {
     }
 
     boolean writable() {
-        return firm && corrupt.isEmpty();
+        return durable && corrupt.isEmpty();
     }
 
     /** Makes all frames durable. */

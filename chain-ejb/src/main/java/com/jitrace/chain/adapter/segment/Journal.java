@@ -103,15 +103,15 @@ final class Journal implements AutoCloseable {
     }
 
     /** Makes the steps durable that were read. */
-    void firm() throws IOException {
-        log.firm();
+    void makeDurable() throws IOException {
+        log.makeDurable();
     }
 
     /** All steps must be durable in their own files. */
     void empty() throws IOException {
         log.delete();
         log = FrameLog.read(disk, folder, kind, chainId);
-        log.firm();
+        log.makeDurable();
     }
 
     @Override

@@ -167,13 +167,13 @@ public final class SegmentBlocks implements Blocks {
     }
 
     @Override
-    public void firm() throws IOException {
+    public void makeDurable() throws IOException {
         if (haltReason.isPresent()) {
             throw new IOException("halted: " + haltReason.get());
         }
-        journal.firm();
-        firm("segment", segments);
-        firm("certificate", certificates);
+        journal.makeDurable();
+        makeDurable("segment", segments);
+        makeDurable("certificate", certificates);
         if (watermarkFile.exists() || journalled()) {
             watermarkFile.write(watermark);
         }
@@ -194,12 +194,12 @@ public final class SegmentBlocks implements Blocks {
         segments.append(replacement.firstIndex(), replacement.body());
     }
 
-    private static void firm(String what, FrameLog log) throws IOException {
+    private static void makeDurable(String what, FrameLog log) throws IOException {
         log.torn().ifPresent(torn -> LOG.log(Level.WARNING, "cut a {0} that was not finished: {1}", what, torn));
         if (log.redone() > 0) {
             LOG.log(Level.WARNING, "{0} frames of the {1}s are written again from the journal", log.redone(), what);
         }
-        log.firm();
+        log.makeDurable();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package com.jitrace.chain.node.peer;
 
 import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.gateway.LeaderFault;
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,11 @@ public sealed interface PeerMessage {
      */
     record Standing(
             long height, Optional<String> certificate, long clock, Optional<String> vote, long asks, long answers)
-            implements PeerMessage {}
+            implements PeerMessage {
+        public Standing withoutVote() {
+            return new Standing(height, certificate, clock, Optional.empty(), asks, answers);
+        }
+    }
 
     /** Requests certified blocks from this height on, and the block that waits for votes above them. */
     record Ask(long fromHeight) implements PeerMessage {}
@@ -52,4 +58,18 @@ public sealed interface PeerMessage {
             refusals = Map.copyOf(refusals);
         }
     }
+
+    /**
+     * The block that the sender got from the leader of a term. It will sign no other one of this or an earlier term at this height.
+     *
+     * @param hash SHA-256 of the body, 64 hex digits
+     */
+    record Received(long term, long height, String hash) implements PeerMessage {
+        public static Received of(long term, long height, byte[] body) {
+            return new Received(term, height, Hash.over(body).hex());
+        }
+    }
+
+    /** The sender wants another leader than this one. */
+    record Complaint(String leader, LeaderFault fault) implements PeerMessage {}
 }

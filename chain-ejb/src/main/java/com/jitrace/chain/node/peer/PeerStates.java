@@ -5,11 +5,14 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.checkpoint.Vkey;
 import com.jitrace.chain.validator.Vote;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The last status of every other node, and when it arrived. A node may lie: this information decides which node to ask, never what is true. */
 public final class PeerStates {
@@ -31,6 +34,11 @@ public final class PeerStates {
         if (round != 0 && standing.answers() == round) {
             answers.put(from, standing);
         }
+    }
+
+    /** Forgets the vote that this node claimed last. */
+    public synchronized void forgetVote(String name) {
+        last.computeIfPresent(name, (n, heard) -> new Heard(heard.standing().withoutVote(), heard.at()));
     }
 
     /** Starts a new round and forgets all answers. Numbers never repeat, so answers to earlier rounds do not count, not even after a restart. */
@@ -64,6 +72,14 @@ public final class PeerStates {
                 .filter(e -> e.getValue().at() >= since)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** The checkpoint texts above a log of this size that these validators say they voted for. */
+    public synchronized Set<String> votes(Collection<String> validators, long size) {
+        return validators.stream()
+                .flatMap(name ->
+                        Optional.ofNullable(last.get(name)).flatMap(heard -> vote(heard.standing(), size)).stream())
+                .collect(Collectors.toSet());
     }
 
     /** The nodes that claim to be above this height, the highest first. */

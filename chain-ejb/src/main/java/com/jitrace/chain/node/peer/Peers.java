@@ -18,6 +18,10 @@ public interface Peers extends AutoCloseable {
     /** Sends a message without waiting for its delivery. */
     void send(String to, PeerMessage message);
 
+    default void sendToAll(PeerMessage message) {
+        names().forEach(name -> send(name, message));
+    }
+
     @Override
     void close();
 

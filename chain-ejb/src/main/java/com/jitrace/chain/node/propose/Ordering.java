@@ -18,10 +18,11 @@ public interface Ordering extends AutoCloseable {
     /** Receives the ordered bodies, one at a time. */
     @FunctionalInterface
     interface Consumer {
-        Taking ordered(byte[] body);
+        /** @param term of the leader that proposed it */
+        Taking ordered(long term, byte[] body);
 
         /** Receives a body that the leader has sent and that may never be ordered. An ordering need not announce any. */
-        default void announced(byte[] body) {
+        default void announced(long term, byte[] body) {
             // it comes again when it is ordered
         }
     }
@@ -48,6 +49,11 @@ public interface Ordering extends AutoCloseable {
      * @param heard the nodes that were heard lately; if there are none, this node remains the leader
      */
     void handOver(List<String> heard);
+
+    /** Neither follows nor elects these validators, until the next call. They may still follow another leader. */
+    default void shun(Set<String> names) {
+        // this ordering has no members
+    }
 
     /** Why this node cannot take part any more, if the ordering's own files failed. */
     default Optional<String> trouble() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Batches that wait for a block: first in, first out, but fair between authors if one of them sends very many. Thread-safe. */
 public final class Pool {
@@ -66,6 +67,14 @@ public final class Pool {
     /** All batches in the order of arrival. */
     public synchronized List<OpenedBatch> waiting() {
         return byId.values().stream().map(Waiting::batch).toList();
+    }
+
+    /** The batch that has waited longest, apart from those with these ids. */
+    public synchronized Optional<OpenedBatch> oldest(Set<String> except) {
+        return byId.values().stream()
+                .map(Waiting::batch)
+                .filter(batch -> !except.contains(batch.batchId()))
+                .findFirst();
     }
 
     /** False if an earlier batch of the same author still waits. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.node.peer.PeerMessage;
 import java.io.IOException;
@@ -21,6 +22,8 @@ class WireTest {
             new PeerMessage.Standing(7, Optional.of("certificate\n"), 1_800_000_000_000L, Optional.of("vote\n"), 3, 0),
             new PeerMessage.Standing(0, Optional.empty(), 5, Optional.empty(), 0, 9),
             new PeerMessage.Ask(12),
+            new PeerMessage.Received(3, 12, "cd".repeat(32)),
+            new PeerMessage.Complaint("v1.test/jitrace", LeaderFault.TWO_BLOCKS),
             new PeerMessage.Offer(
                     List.of(new World().batch("brand", World.product()), new World().batch("shop", World.product()))),
             new PeerMessage.Answers(Map.of("ab".repeat(32), new Refusal(Reason.KEY, -1, "no key"))));

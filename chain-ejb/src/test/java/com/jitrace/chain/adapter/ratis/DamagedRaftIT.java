@@ -36,7 +36,7 @@ class DamagedRaftIT {
                 Map.of("v1", "127.0.0.1:" + OwnPorts.next()),
                 Set.of("v1"),
                 Optional.empty()));
-        ordering.start(body -> Ordering.Taking.DONE);
+        ordering.start((ofTerm, body) -> Ordering.Taking.DONE);
         return ordering;
     }
 

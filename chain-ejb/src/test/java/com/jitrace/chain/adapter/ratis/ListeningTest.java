@@ -29,7 +29,7 @@ class ListeningTest {
                 Set.of("v1"),
                 Optional.empty(),
                 Optional.of(listen).filter(l -> !l.equals(host))))) {
-            ordering.start(body -> Ordering.Taking.DONE);
+            ordering.start((ofTerm, body) -> Ordering.Taking.DONE);
             while (!ordering.leads()) {
                 assertThat(ordering.trouble()).isEmpty();
                 TimeUnit.MILLISECONDS.sleep(20);

@@ -52,7 +52,7 @@ final class ThreeServers implements AutoCloseable {
         }
     }
 
-    private Map<String, String> addresses() {
+    Map<String, String> addresses() {
         Map<String, String> addresses = new TreeMap<>();
         ports.forEach((name, port) -> addresses.put(name, "127.0.0.1:" + port));
         return addresses;
@@ -66,13 +66,13 @@ final class ThreeServers implements AutoCloseable {
         running.put(name, ordering);
         ordering.start(new Ordering.Consumer() {
             @Override
-            public Ordering.Taking ordered(byte[] body) {
+            public Ordering.Taking ordered(long term, byte[] body) {
                 bodies.add(new String(body, StandardCharsets.US_ASCII).strip());
                 return Ordering.Taking.DONE;
             }
 
             @Override
-            public void announced(byte[] body) {
+            public void announced(long term, byte[] body) {
                 announced.put(name, new String(body, StandardCharsets.US_ASCII).strip());
             }
         });

@@ -48,7 +48,7 @@ class FullDiskIT {
         byte[] body = new byte[100_000];
         long height;
         try (SegmentBlocks blocks = SegmentBlocks.open(small, CHAIN)) {
-            blocks.firm();
+            blocks.makeDurable();
             assertThatIOException()
                     .isThrownBy(() -> {
                         while (blocks.height() < 100) {
@@ -65,7 +65,7 @@ class FullDiskIT {
         try (SegmentBlocks blocks = SegmentBlocks.open(small, CHAIN)) {
             assertThat(blocks.haltReason()).isEmpty();
             assertThat(blocks.height()).isEqualTo(height);
-            blocks.firm();
+            blocks.makeDurable();
             blocks.append(height + 1, body);
             assertThat(blocks.body(height + 1)).isEqualTo(body);
         }

@@ -26,7 +26,7 @@ class JournalTest {
     }
 
     private static SegmentBlocks with(int count, SegmentBlocks blocks) throws IOException {
-        blocks.firm();
+        blocks.makeDurable();
         more(count, blocks);
         return blocks;
     }
@@ -64,7 +64,7 @@ class JournalTest {
             assertThat(again.watermark()).isEqualTo(mark(count));
             assertThat(again.certified()).isBetween(synced ? count : count - 1L, (long) count);
             lost += (int) (count - again.certified());
-            again.firm();
+            again.makeDurable();
             assertThat(disk.contents()).doesNotContainKey(JOURNAL);
             disk.start(true);
             SegmentBlocks third = disk.blocks(CHAIN);

@@ -60,7 +60,7 @@ class SegmentBlocksTest {
     private static SegmentBlocks open(SimulatedDisk machine) throws IOException {
         SegmentBlocks blocks = machine.blocks(CHAIN);
         if (blocks.haltReason().isEmpty()) {
-            blocks.firm();
+            blocks.makeDurable();
         }
         return blocks;
     }
@@ -120,7 +120,7 @@ class SegmentBlocksTest {
             disk.replace(with(three, SEGMENT, torn));
             try (SegmentBlocks blocks = open()) {
                 assertThat(blocks.haltReason()).as("cut at " + length).isPresent();
-                assertThatIOException().isThrownBy(blocks::firm);
+                assertThatIOException().isThrownBy(blocks::makeDurable);
                 assertThatIOException().isThrownBy(() -> blocks.append(40, body(4)));
             }
             assertThat(file(disk.contents(), SEGMENT)).isEqualTo(torn);

@@ -5,6 +5,7 @@ import static com.jitrace.chain.simulation.PlantedBug.bug;
 import com.jitrace.chain.simulation.PlantedBug;
 import com.jitrace.chain.simulation.Promise;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Mistakes that only show with several validators, and a replacement of Ed25519 that makes the simulation faster. */
 final class CouncilBugs {
@@ -31,6 +32,84 @@ final class CouncilBugs {
 
     /** All mistakes for a chain with several validators. */
     static List<PlantedBug> all() {
+        return Stream.concat(ofAgreement().stream(), ofShunning().stream()).toList();
+    }
+
+    private static List<PlantedBug> ofShunning() {
+        return List.of(
+                bug(
+                        "a block is signed without comparing it",
+                        "node/BlockComparison.java",
+                        "same >= set.quorum()",
+                        "same >= 1",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "one complaint puts a leader out",
+                        "node/ShunnedLeaders.java",
+                        "against.size() <= set.faulty()",
+                        "against.isEmpty()",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "one validator's word proves two blocks",
+                        "node/LeaderWatch.java",
+                        "differing > set.faulty()",
+                        "differing > 0",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "the ordering is not told whom to shun",
+                        "node/LeaderWatch.java",
+                        "shun(barred)",
+                        "shun(Set.of())",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "a waiting batch is not shown to the others",
+                        "node/OldestBatch.java",
+                        "share(batch);",
+                        "",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "any block excuses a leader",
+                        "node/LeaderWatch.java",
+                        "block.halfFull()",
+                        "true",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "an invalid block is only skipped",
+                        "node/ProposalIntake.java",
+                        "faults.failed(proposal.term(), LeaderFault.INVALID_BLOCK);",
+                        "",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "a second block is only skipped",
+                        "node/ProposalIntake.java",
+                        "faults.failed(proposal.term(), LeaderFault.TWO_BLOCKS);",
+                        "",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "a former leader's block is waited for",
+                        "node/ProposalIntake.java",
+                        "proposal.term() < parts.ordering().term()",
+                        "false",
+                        Promise.C7,
+                        Promise.C9),
+                bug(
+                        "a shunned validator steers the new leader",
+                        "node/PeerSync.java",
+                        "leader.shuns(from) ? standing.withoutVote() : standing",
+                        "standing",
+                        Promise.C7,
+                        Promise.C9));
+    }
+
+    private static List<PlantedBug> ofAgreement() {
         return List.of(
                 bug(
                         "a quorum of 2f + 1",
@@ -63,15 +142,15 @@ final class CouncilBugs {
                 bug(
                         "votes for any block count together",
                         "validator/Votes.java",
-                        "h -> h.vote.text().equals(text)",
-                        "h -> h.vote.text().size() >= text.size()",
+                        "filter(h -> h.vote.text().equals(text)",
+                        "filter(h -> h.vote.text().size() >= text.size()",
                         Promise.C1,
                         Promise.C3),
                 bug(
                         "a second vote at one height",
-                        "node/Chain.java",
-                        "        } else if (pending.isPresent()) {\n",
-                        "        } else if (pending.isPresent() && height == 0) {\n",
+                        "node/ProposalIntake.java",
+                        "        } else if (!chain.isFree()) {\n",
+                        "        } else if (!chain.isFree() && height == 0) {\n",
                         Promise.C1,
                         Promise.C2,
                         Promise.C6,
@@ -142,7 +221,7 @@ final class CouncilBugs {
                 bug(
                         "a new leader does not take up what others voted for",
                         "node/BlockProposer.java",
-                        "if (searches >= SEARCHES_MAX && takenUp.isEmpty()) {",
+                        "if (searches >= SEARCHES_MAX) {",
                         "if (searches >= 0) {",
                         Promise.C9),
                 bug(
@@ -255,9 +334,9 @@ final class CouncilBugs {
                         Promise.C4),
                 bug(
                         "what the leader has sent counts as ordered without its vote",
-                        "node/Chain.java",
-                        "OrderedBody.read(body).ifPresent(announcements::sent);",
-                        "ordered(body);",
+                        "node/ProposalIntake.java",
+                        "read(term, body).ifPresent(announcements::sent);",
+                        "ordered(term, body);",
                         Promise.C9));
     }
 }

@@ -28,14 +28,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs chains with several validators: many with a replacement of the signatures, some with real ones, and each planted bug.
- * {@code -Dcouncil.seed=} repeats a single run, {@code -Dcouncil.told=true} prints its events.
+ * {@code -Dcouncil.seed=} repeats a single run, {@code -Dcouncil.told=true} prints its events. {@code -Dcouncil.bugs=} chooses planted
+ * bugs by a pattern of their names, and {@code -Dcouncil.hunt=} the number of seeds for each.
  */
 @Tag("deep-chain")
 @Tag("computing")
 class CouncilIT {
     private static final long LIVES = TestSize.of("council.lives", 10_000, 500);
     private static final long REAL_LIVES = TestSize.of("council.real", 200, 20);
-    private static final String SEEDS_MAX = "2000";
+    private static final String SEEDS_MAX = System.getProperty("council.hunt", "2000");
     private static final Pattern RED = Pattern.compile("RED seed ([0-9]+): .*BrokenPromise: (C[0-9]+) .*");
 
     @TempDir
@@ -75,7 +76,11 @@ class CouncilIT {
         try {
             List<Future<Optional<String>>> hunts = new ArrayList<>();
             for (PlantedBug bug : CouncilBugs.all()) {
-                hunts.add(two.submit(() -> missed(bug, stub)));
+                if (Pattern.compile(System.getProperty("council.bugs", ""))
+                        .matcher(bug.name())
+                        .find()) {
+                    hunts.add(two.submit(() -> missed(bug, stub)));
+                }
             }
             for (Future<Optional<String>> hunt : hunts) {
                 result(hunt).ifPresent(missed::add);

@@ -103,6 +103,11 @@ final class Customers {
         for (SignedBatch batch : List.copyOf(sent)) {
             submit(node, batch);
         }
+        return sendOnlyTheGood(node);
+    }
+
+    /** The same, without repeating the earlier batches. */
+    String sendOnlyTheGood(Member node) {
         SignedBatch batch = good.orElseGet(this::introduction);
         good = Optional.of(batch);
         ids.add(batch.batchId());

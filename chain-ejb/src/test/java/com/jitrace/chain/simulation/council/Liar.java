@@ -75,6 +75,7 @@ final class Liar {
         for (String name : self.names()) {
             Executed its = chance.nextBoolean() ? one : other;
             bodies.put(name, its.body());
+            self.shared.wires().post(self.name, name, Deceit.received(self.term(), its.body()));
             votes.put(name, vote(its.tip().checkpoint(self.shared.genesis().origin())));
         }
         self.log().add(one.body(), bodies);
@@ -85,7 +86,7 @@ final class Liar {
     }
 
     /** A valid empty block above this node's tip. */
-    private Optional<Executed> variant(long later) {
+    Optional<Executed> variant(long later) {
         return self.state.tip().map(tip -> {
             long time = Math.max(self.millis(), tip.time() + 1) + later;
             Ledger credulous = new Ledger((batch, key) -> true, self.epochs());
@@ -145,7 +146,7 @@ final class Liar {
         Optional<String> vote =
                 Optional.ofNullable(votes.get(to)).map(Vote::note).or(truth::vote);
         switch (chance.nextInt(8)) {
-            case 0 -> vote = Optional.of(vote(invented()).note());
+            case 0 -> vote = Optional.of(inventedVote());
             case 1 ->
                 vote = vote.flatMap(Vote::parse)
                         .map(v -> inAnothersName(v.text()).note());
@@ -186,6 +187,10 @@ final class Liar {
                                 .map(v -> SignatureLine.sign(text.text(), v.name(), voteKey()))
                                 .toList())
                 .note();
+    }
+
+    String inventedVote() {
+        return vote(invented()).note();
     }
 
     private CheckpointText invented() {

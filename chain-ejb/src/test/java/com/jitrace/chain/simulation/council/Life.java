@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 
 /** One run of a chain with several validators; a seed decides everything in it. Not thread-safe. */
 final class Life {
-    private static final int[] SIZES = {4, 4, 4, 4, 5, 6, 7};
+    static final int[] SIZES = {4, 4, 4, 4, 5, 6, 7};
     private static final int SPARE = 2;
     private static final int TURNS_MIN = 20;
     private static final int TURNS_MORE = 50;
-    private static final long TURN_MILLIS = 100;
+    static final long TURN_MILLIS = 100;
     private static final int TURNS_TO_FINAL_MAX = 400;
     private static final Map<Integer, Genesis> GENESES = new java.util.concurrent.ConcurrentHashMap<>();
 
@@ -54,7 +54,7 @@ final class Life {
         this.tally = tally;
         this.chance = new SplittableRandom(seed);
         int n = SIZES[chance.nextInt(SIZES.length)];
-        this.genesis = GENESES.computeIfAbsent(n, Life::genesis);
+        this.genesis = genesis(n);
         this.wires = new Wires(chance);
         this.record = new Record(genesis);
         int liars = chance.nextInt(2) == 0 ? 0 : (n - 1) / 3;
@@ -76,7 +76,11 @@ final class Life {
         this.governors = all > n ? Optional.of(new Governors(shared, customers, members)) : Optional.empty();
     }
 
-    private static Genesis genesis(int n) {
+    static Genesis genesis(int n) {
+        return GENESES.computeIfAbsent(n, Life::newGenesis);
+    }
+
+    private static Genesis newGenesis(int n) {
         return new Genesis(
                 0,
                 "council.test/jitrace",

@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** The Raft log. A Byzantine leader may have sent some followers another body at the same index. */
 final class Log {
-    private record Entry(byte[] body, Map<String, byte[]> others) {}
+    record Entry(long term, byte[] body, Map<String, byte[]> others) {}
 
     private final List<Entry> entries = new ArrayList<>();
     /** All that leaders have sent, whether it was ordered or not. */
-    final List<byte[]> sent = new ArrayList<>();
+    final List<Entry> sent = new ArrayList<>();
 
     private long term;
     private Optional<String> leader = Optional.empty();
@@ -36,7 +36,15 @@ final class Log {
 
     /** @param others the bodies for certain followers that differ */
     void add(byte[] body, Map<String, byte[]> others) {
-        entries.add(new Entry(body, new HashMap<>(others)));
+        entries.add(new Entry(term, body, new HashMap<>(others)));
+    }
+
+    void send(byte[] body) {
+        sent.add(new Entry(term, body, Map.of()));
+    }
+
+    long term(int at) {
+        return entries.get(at).term();
     }
 
     int size() {
@@ -50,6 +58,6 @@ final class Log {
 
     /** Makes an acknowledged entry disappear for members that have not applied it; a damaged log file has this effect on Raft. */
     void lose(int at) {
-        entries.set(at, new Entry(new byte[0], Map.of()));
+        entries.set(at, new Entry(0, new byte[0], Map.of()));
     }
 }

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
@@ -68,8 +69,10 @@ final class Member implements Ordering, Peers, InstantSource {
     final Shared shared;
     final Optional<Liar> liar;
     long skew;
+    Optional<Deceit> deceit = Optional.empty();
+    Set<String> shunned = Set.of();
     private Optional<SteppedNode> node = Optional.empty();
-    private Consumer consumer = body -> Taking.DONE;
+    private Consumer consumer = (ofTerm, body) -> Taking.DONE;
     private Listener listener = (from, message) -> {};
     private final List<EpochDocument> documents = new ArrayList<>();
     private long reports;
@@ -222,9 +225,13 @@ final class Member implements Ordering, Peers, InstantSource {
     /** Ends the process, possibly with a power failure. */
     void crash(boolean powerCut) {
         tell("crashes, power cut " + powerCut);
+        if (leads()) {
+            // A leader that starts again must be elected again.
+            log().elect(Optional.of(name));
+        }
         disk.stop();
         node = Optional.empty();
-        consumer = body -> Taking.DONE;
+        consumer = (ofTerm, body) -> Taking.DONE;
         listener = (from, message) -> {};
         disk.start(powerCut);
         state.crash(shared.chance());
@@ -260,7 +267,7 @@ final class Member implements Ordering, Peers, InstantSource {
         act(() -> {
             while (node.isPresent()
                     && applied < log().size()
-                    && consumer.ordered(log().body(applied, name)) == Taking.DONE) {
+                    && consumer.ordered(log().term(applied), log().body(applied, name)) == Taking.DONE) {
                 tell("took " + applied + ": " + told(log().body(applied, name)) + ", height "
                         + state.tip().map(Tip::height).orElse(0L));
                 applied++;
@@ -272,7 +279,8 @@ final class Member implements Ordering, Peers, InstantSource {
     void receive() {
         act(() -> {
             while (node.isPresent() && announced < log().sent.size()) {
-                consumer.announced(log().sent.get(announced++));
+                Log.Entry sent = log().sent.get(announced++);
+                consumer.announced(sent.term(), sent.body());
             }
         });
     }
@@ -288,7 +296,9 @@ final class Member implements Ordering, Peers, InstantSource {
     }
 
     void hear(String from, PeerMessage message) {
-        act(() -> listener.heard(from, message));
+        if (deceit.filter(d -> d.ignores(message)).isEmpty()) {
+            act(() -> listener.heard(from, message));
+        }
     }
 
     private static String told(byte[] body) {
@@ -326,13 +336,22 @@ final class Member implements Ordering, Peers, InstantSource {
     }
 
     @Override
+    public void shun(Set<String> names) {
+        shunned = names;
+    }
+
+    @Override
     public CompletableFuture<Boolean> propose(byte[] body) {
+        if (deceit.isPresent()) {
+            deceit.get().propose(body);
+            return CompletableFuture.completedFuture(true);
+        }
         if (liar.isPresent()) {
             liar.get().propose(body);
             return CompletableFuture.completedFuture(true);
         }
         tell("proposes " + told(body) + " as " + log().size());
-        log().sent.add(body);
+        log().send(body);
         int mood = honestOrder ? 99 : shared.chance().nextInt(12);
         if (mood == 0) {
             return CompletableFuture.completedFuture(false);
@@ -360,6 +379,10 @@ final class Member implements Ordering, Peers, InstantSource {
 
     @Override
     public void send(String to, PeerMessage message) {
+        if (deceit.isPresent()) {
+            deceit.get().send(to, message);
+            return;
+        }
         if (liar.isPresent()) {
             liar.get().twisted(to, message).ifPresent(m -> shared.wires().post(name, to, m));
             return;

@@ -18,9 +18,13 @@ final class Tally {
     long changes;
     long wiped;
     long turnsToFinal;
+    long deceits;
+    long turnsAfterDeceitMax;
 
     synchronized void add(Tally more) {
         lives += more.lives;
+        deceits += more.deceits;
+        turnsAfterDeceitMax = Math.max(turnsAfterDeceitMax, more.turnsAfterDeceitMax);
         liars += more.liars;
         blocks += more.blocks;
         ordered += more.ordered;
@@ -48,6 +52,7 @@ final class Tally {
                 + " disks lost for ever; " + splits + " heights split by liars; " + settlements + " settlements, "
                 + adopted
                 + " of them with a block to adopt; " + (lives > 0 ? turnsToFinal / lives : 0)
-                + " turns of 100 ms from the end of all faults until a new batch was final on all (mean)";
+                + " turns of 100 ms from the end of all faults until a new batch was final on all (mean); " + deceits
+                + " more lives with a steady liar, a batch final after at most " + turnsAfterDeceitMax + " turns";
     }
 }

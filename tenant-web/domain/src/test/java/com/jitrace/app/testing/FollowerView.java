@@ -31,6 +31,7 @@ public final class FollowerView {
                 new NetworkState.Waiting(0, 0, 1),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 }

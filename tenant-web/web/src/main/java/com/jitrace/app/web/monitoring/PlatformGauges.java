@@ -56,6 +56,13 @@ class PlatformGauges implements Measures {
                 state -> Optional.of(state.standstill().isPresent() ? 1.0 : 0.0));
         network(
                 registry,
+                "jitrace_chain_shunned_leaders",
+                "Validators that the others keep from leading",
+                state -> Optional.of((double) state.shunned().stream()
+                        .filter(NetworkState.Shunned::barred)
+                        .count()));
+        network(
+                registry,
                 "jitrace_chain_waiting_batches",
                 "Batches that wait for a block",
                 state -> Optional.of((double) state.pool().batches()));

@@ -1,0 +1,57 @@
+package com.jitrace.app.web.console.operator;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.sync.chainstatus.WatchingNetwork;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.chain.gateway.LeaderFault;
+import com.jitrace.chain.gateway.NetworkState;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/** Tells operators which leading validators the others have put out: on the page Network, and for a week on the home page. */
+@Named
+@RequestScoped
+public class ShunnedLeaderNotes implements WorkWaiting {
+    private static final Duration ON_HOME_PAGE = Duration.ofDays(7);
+
+    private final WatchingNetwork network;
+    private final Shell shell;
+    private final Clock clock;
+
+    @Inject
+    ShunnedLeaderNotes(WatchingNetwork network, Shell shell, Clock clock) {
+        this.network = network;
+        this.shell = shell;
+        this.clock = clock;
+    }
+
+    /** The newest first. */
+    public List<String> all() {
+        return network.now().shunned().stream().map(this::sentence).toList();
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (!who.has(Role.OPERATOR)) {
+            return List.of();
+        }
+        return network.now().shunned().stream()
+                .filter(leader -> clock.millis() - leader.time() < ON_HOME_PAGE.toMillis())
+                .map(leader -> new Todo(
+                        sentence(leader),
+                        "/console/network.xhtml",
+                        leader.barred() || leader.fault() != LeaderFault.BATCH_LEFT_OUT))
+                .toList();
+    }
+
+    private String sentence(NetworkState.Shunned leader) {
+        return shell.say("network.shunned." + leader.fault().code(), leader.validator(), shell.minute(leader.time()));
+    }
+}
