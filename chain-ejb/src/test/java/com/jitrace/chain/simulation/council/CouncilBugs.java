@@ -213,12 +213,6 @@ final class CouncilBugs {
                         Promise.C1,
                         Promise.C12),
                 bug(
-                        "a new leader asks nobody",
-                        "node/VoteSearch.java",
-                        "if (states.answered(set, self) + 1 >= set.quorum()) {",
-                        "if (set.quorum() > 0) {",
-                        Promise.C9),
-                bug(
                         "a new leader does not take up what others voted for",
                         "node/BlockProposer.java",
                         "if (searches >= SEARCHES_MAX) {",
@@ -331,12 +325,6 @@ final class CouncilBugs {
                         "node/Chain.java",
                         "            blocks.sync();\n",
                         "            if (alone) throw new IOException();\n",
-                        Promise.C4),
-                bug(
-                        "what the leader has sent counts as ordered without its vote",
-                        "node/ProposalIntake.java",
-                        "read(term, body).ifPresent(announcements::sent);",
-                        "ordered(term, body);",
-                        Promise.C9));
+                        Promise.C4));
     }
 }

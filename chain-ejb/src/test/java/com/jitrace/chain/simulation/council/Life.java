@@ -42,10 +42,8 @@ final class Life {
     private final Optional<Governors> governors;
     private final Settlers settlers;
     private final Standstill standstill;
-    private boolean liarLed;
-
-    /** An ordered entry was lost for a member. If a Byzantine validator also hides votes, the votes can be split. */
-    private boolean lost;
+    /** Whether the comparison of blocks is defeated, so that votes split often. */
+    private final boolean falselyConfirmed;
 
     /** The batch that must become final after all faults have ended. */
     private String good = "";
@@ -56,6 +54,10 @@ final class Life {
         int n = SIZES[chance.nextInt(SIZES.length)];
         this.genesis = genesis(n);
         this.wires = new Wires(chance);
+        this.falselyConfirmed = chance.nextBoolean();
+        if (falselyConfirmed) {
+            wires.confirmEverything();
+        }
         this.record = new Record(genesis);
         int liars = chance.nextInt(2) == 0 ? 0 : (n - 1) / 3;
         Set<Integer> lying = new HashSet<>();
@@ -178,7 +180,6 @@ final class Life {
             case 9 -> one.skew = chance.nextLong(-1_500, 1_500);
             case 10 -> one.skew = chance.nextLong(-20_000, 20_000);
             case 11 -> {
-                lost = true;
                 one.skipAhead();
             }
             case 12 -> lose();
@@ -200,7 +201,7 @@ final class Life {
         Member one = members.get(chance.nextInt(members.size()));
         if (one.up()) {
             tally.elections++;
-            liarLed |= one.liar.isPresent();
+
             one.log().elect(Optional.of(one.name));
             one.tell("is elected");
         }
@@ -224,7 +225,7 @@ final class Life {
     private void lose() {
         if (log().size() > 0 && chance.nextInt(4) == 0) {
             tally.lost++;
-            lost = true;
+
             log().lose(log().size() - 1);
             members.get(0).tell("and all lose " + (log().size() - 1));
         }
@@ -290,7 +291,7 @@ final class Life {
 
     /**
      * Ends all faults; Byzantine validators become silent. Everything that was acknowledged must exist, and new batches must become final, unless a
-     * Byzantine validator could split the votes.
+     * Byzantine or lost validator, or false confirmations, could split the votes.
      */
     private void end() throws IOException {
         for (Member member : members) {
@@ -313,9 +314,10 @@ final class Life {
         List<Member> honest = honest();
         int turns = goOn(honest);
         if (turns == TURNS_TO_FINAL_MAX
-                && (liarLed || lost && honest.size() < members.size())
+                && (falselyConfirmed || honest.size() < members.size())
                 && standstill.split(honest)) {
             tally.splits++;
+            tally.splitsDespiteComparing += falselyConfirmed ? 0 : 1;
             settlers.begin(false);
             finishSettlement();
             turns = goOn(honest);

@@ -13,6 +13,7 @@ final class Tally {
     long partitions;
     long lost;
     long splits;
+    long splitsDespiteComparing;
     long settlements;
     long adopted;
     long changes;
@@ -35,6 +36,7 @@ final class Tally {
         partitions += more.partitions;
         lost += more.lost;
         splits += more.splits;
+        splitsDespiteComparing += more.splitsDespiteComparing;
         settlements += more.settlements;
         adopted += more.adopted;
         changes += more.changes;
@@ -49,7 +51,8 @@ final class Tally {
                 + ordered + " ordered, " + finals + " batches acknowledged as final; " + crashes + " crashes, " + halts
                 + " halts after disk errors, " + elections + " elections, " + partitions + " partitions, " + lost
                 + " ordered entries lost; " + changes + " changes of the validators, " + wiped
-                + " disks lost for ever; " + splits + " heights split by liars; " + settlements + " settlements, "
+                + " disks lost for ever; " + splits + " heights split, " + splitsDespiteComparing
+                + " of them despite the comparison; " + settlements + " settlements, "
                 + adopted
                 + " of them with a block to adopt; " + (lives > 0 ? turnsToFinal / lives : 0)
                 + " turns of 100 ms from the end of all faults until a new batch was final on all (mean); " + deceits

@@ -15,6 +15,7 @@ final class Wires {
     private final List<Letter> letters = new ArrayList<>();
     private final Set<String> island = new HashSet<>();
     private boolean calm;
+    private boolean confirming;
     private long turn;
 
     Wires(RandomGenerator chance) {
@@ -27,6 +28,11 @@ final class Wires {
         island.clear();
     }
 
+    /** Until the calm, each node hears that all others got the same block. What is final must not depend on these unsigned messages. */
+    void confirmEverything() {
+        confirming = true;
+    }
+
     void part(Set<String> names) {
         island.clear();
         island.addAll(names);
@@ -37,6 +43,10 @@ final class Wires {
     }
 
     void post(String from, String to, PeerMessage message) {
+        if (confirming && !calm && message instanceof PeerMessage.Received) {
+            letters.add(new Letter(to, from, message, turn));
+            return;
+        }
         int mood = calm ? 99 : chance.nextInt(20);
         if (mood == 0) {
             return;
