@@ -13,6 +13,11 @@ import java.util.stream.Collectors;
 
 /** A validator set; the order is part of its hash. */
 public record ValidatorSet(List<Vkey> validators) {
+    private record Hashed(ValidatorSet set, Hash hash) {}
+
+    /** Every block needs the hash, and the set seldom changes. */
+    private static volatile Optional<Hashed> lastHashed = Optional.empty();
+
     public ValidatorSet {
         validators = List.copyOf(validators);
         if (validators.isEmpty()
@@ -64,6 +69,13 @@ public record ValidatorSet(List<Vkey> validators) {
 
     /** H(tag "set"‖JCS(validators)), which every block leaf contains. */
     public Hash hash() {
+        Hashed known =
+                lastHashed.filter(last -> last.set.equals(this)).orElseGet(() -> new Hashed(this, computeHash()));
+        lastHashed = Optional.of(known);
+        return known.hash;
+    }
+
+    private Hash computeHash() {
         // CanonicalJson is always an object: write the array as its only field and cut the field's name off.
         String wrapped = new String(CanonicalJson.EMPTY.with("v", json()).canonical(), StandardCharsets.UTF_8);
         String array = wrapped.substring("{\"v\":".length(), wrapped.length() - 1);

@@ -56,6 +56,10 @@ final class Ahead implements AutoCloseable {
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     private final Deque<Future<Prepared>> coming = new ArrayDeque<>();
     private final Map<String, PublicKey> keys = new ConcurrentHashMap<>();
+    private final ExecutorService reader = Executors.newSingleThreadExecutor();
+    /** The blocks after the coming ones, which are read meanwhile. */
+    private Future<List<Source.Claim>> reading;
+
     private long next;
     private boolean ended;
 
@@ -64,22 +68,36 @@ final class Ahead implements AutoCloseable {
         this.chainId = chainId;
         this.state = state;
         this.next = fromHeight;
+        this.reading = read(fromHeight);
+    }
+
+    private Future<List<Source.Claim>> read(long fromHeight) {
+        return reader.submit(() -> source.blocks(fromHeight));
     }
 
     /** The next block in ascending order; empty at the end. Coming certificates are tried with the present validators. */
     Optional<Prepared> next(ValidatorSet present) throws IOException {
         while (!ended && coming.size() < BLOCKS_MAX) {
-            List<Source.Claim> claims = source.blocks(next);
+            List<Source.Claim> claims = result(reading);
             next += claims.size();
             ended = claims.isEmpty();
+            if (!ended) {
+                reading = read(next);
+            }
             claims.forEach(claim -> coming.add(workers.submit(() -> prepare(claim, present))));
         }
-        if (coming.isEmpty()) {
-            return Optional.empty();
-        }
+        return coming.isEmpty() ? Optional.empty() : Optional.of(result(coming.remove()));
+    }
+
+    private static <T> T result(Future<T> work) throws IOException {
         try {
-            return Optional.of(coming.remove().get());
+            return work.get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException unreadable) {
+                throw unreadable;
+            } else if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
             throw new IllegalStateException("preparing a block: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -142,5 +160,6 @@ final class Ahead implements AutoCloseable {
     public void close() {
         workers.shutdownNow();
         workers.close();
+        reader.close();
     }
 }

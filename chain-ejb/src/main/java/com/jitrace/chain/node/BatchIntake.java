@@ -67,6 +67,10 @@ final class BatchIntake {
      * batch again after those on which it depends.
      */
     Optional<Refusal> offered(SignedBatch source) {
+        if (pool.opened(source).isPresent()) {
+            // Under load each batch is offered several times; reading it again would add to that load.
+            return Optional.empty();
+        }
         OpenedBatch.Opening opening = OpenedBatch.open(source, chainId);
         if (opening instanceof OpenedBatch.Closed closed) {
             return Optional.of(closed.refusal());

@@ -43,7 +43,7 @@ final class Chain implements AutoCloseable {
     }
 
     /** A block that this node voted for and that is not certified yet. Its changes are not in the state. */
-    private record Pending(Executed block, Vote vote) {
+    private record Pending(Executed block, byte[] body, Vote vote) {
         CheckpointText text() {
             return vote.text();
         }
@@ -125,7 +125,7 @@ final class Chain implements AutoCloseable {
             if (reported.isPresent()) {
                 settle(valid.block(), reported.get());
             } else if (alone || votes()) {
-                vote(valid.block(), blocks::watermark);
+                vote(valid.block(), body, blocks::watermark);
             }
             // A node that does not vote wrote this block because it had a certificate, and will receive that again.
         } else if (certified.outdated(body)) {
@@ -165,7 +165,7 @@ final class Chain implements AutoCloseable {
 
     /** The caller holds the lock, and has asked {@link #mayVote}. */
     void appendAndVote(Executed block, byte[] body) throws IOException {
-        vote(block, mark -> blocks.append(block.firstIndex(), body, mark));
+        vote(block, body, mark -> blocks.append(block.firstIndex(), body, mark));
     }
 
     /** Makes a watermark durable, and the block that it is about. */
@@ -174,7 +174,7 @@ final class Chain implements AutoCloseable {
     }
 
     /** Votes for a block. With a quorum it is certified at once. */
-    private void vote(Executed block, Marking marking) throws IOException {
+    private void vote(Executed block, byte[] body, Marking marking) throws IOException {
         CheckpointText text = certified.text(block.tip());
         if (!blocks.watermark().allows(certified.era(), text)) {
             halt("size " + text.size() + " was signed with another root, or a larger one was");
@@ -183,7 +183,7 @@ final class Chain implements AutoCloseable {
         marking.write(Watermark.of(certified.era(), block.header().height(), text));
         Vote vote = new Vote(text, identity.vote(text, setInForce()));
         votes.cast(setInForce(), vote);
-        pending = Optional.of(new Pending(block, vote));
+        pending = Optional.of(new Pending(block, body, vote));
         // Sent before it is counted: a certified block has no vote to send any more, and others may need this one.
         watcher.moved();
         count();
@@ -240,8 +240,8 @@ final class Chain implements AutoCloseable {
             return Adoption.NOT_NEXT;
         }
         try {
-            boolean same = pending.filter(p -> Arrays.equals(p.block().body(), sent.body()))
-                    .isPresent();
+            boolean same =
+                    pending.filter(p -> Arrays.equals(p.body(), sent.body())).isPresent();
             Optional<Executed> block = same ? pending.map(Pending::block) : certified.successor(body.get());
             Optional<Certificate> certificate = block.flatMap(b -> certified.certificate(sent.note(), b));
             if (certificate.isEmpty()) {
@@ -381,7 +381,7 @@ final class Chain implements AutoCloseable {
 
     /** The body that waits for votes, if this node voted for one. */
     Optional<byte[]> waiting() {
-        return pending.map(p -> p.block().body());
+        return pending.map(Pending::body);
     }
 
     /** The message that tells other nodes this node's height, vote and clock. */

@@ -35,7 +35,7 @@ final class Beside {
     }
 
     /** Microseconds for one event. */
-    private record Cost(double withoutCompilers, double all) {}
+    private record Cost(double withoutCompilers, double all, double elapsed) {}
 
     private record Round(Work work, Cost other, Cost own) {}
 
@@ -70,22 +70,25 @@ final class Beside {
     private static Cost cost(DrivenCouncil council, Work work) throws IOException {
         council.run("sign " + work.rows + " " + work.entriesEach);
         DrivenCouncil.Cpu before = council.cpu();
+        long begun = System.nanoTime();
         council.run(work.command);
+        long elapsed = System.nanoTime() - begun;
         DrivenCouncil.Cpu after = council.cpu();
         double events = (double) work.rows * BATCHES_PER_ROW * work.entriesEach;
         long all = after.allNanos() - before.allNanos();
         long compilers = after.compilerNanos() - before.compilerNanos();
-        return new Cost((all - compilers) / 1e3 / events, all / 1e3 / events);
+        return new Cost((all - compilers) / 1e3 / events, all / 1e3 / events, elapsed / 1e3 / events);
     }
 
     private static void print(Work work, List<Round> rounds) {
         System.out.printf(
-                "beside, %s: other %,.0f µs, this %,.0f µs, ratio %.2f; with the JVM's compilers %.2f (medians of %d rounds)%n",
+                "beside, %s: other %,.0f µs, this %,.0f µs, ratio %.2f; with the JVM's compilers %.2f, by the clock %.2f (medians of %d rounds)%n",
                 work.name,
                 median(rounds, r -> r.other.withoutCompilers),
                 median(rounds, r -> r.own.withoutCompilers),
                 median(rounds, r -> r.own.withoutCompilers / r.other.withoutCompilers),
                 median(rounds, r -> r.own.all / r.other.all),
+                median(rounds, r -> r.own.elapsed / r.other.elapsed),
                 rounds.size());
     }
 

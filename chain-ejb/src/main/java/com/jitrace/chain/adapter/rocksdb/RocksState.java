@@ -102,8 +102,19 @@ public final class RocksState implements StateStore {
     }
 
     private Optional<byte[]> get(ReadOptions reading, byte[] key) {
+        return get(reading, key, false);
+    }
+
+    /** Asks the Bloom filters first, which is several times faster than RocksDB's {@code get} of an absent key. */
+    private Optional<byte[]> getSeldomPresent(ReadOptions reading, byte[] key) {
+        return get(reading, key, true);
+    }
+
+    private Optional<byte[]> get(ReadOptions reading, byte[] key, boolean filtered) {
         try {
-            return calls.call(() -> Optional.ofNullable(db.get(reading, key)));
+            return calls.call(() -> filtered && !db.keyMayExist(reading, key, null)
+                    ? Optional.empty()
+                    : Optional.ofNullable(db.get(reading, key)));
         } catch (RocksDBException e) {
             throw broken(e);
         }
@@ -134,7 +145,7 @@ public final class RocksState implements StateStore {
 
         @Override
         public Optional<Long> nonce(String author, String nonce) {
-            return get(reading, Keys.nonce(author, nonce))
+            return getSeldomPresent(reading, Keys.nonce(author, nonce))
                     .map(bytes -> ByteBuffer.wrap(bytes).getLong());
         }
 
@@ -381,7 +392,7 @@ public final class RocksState implements StateStore {
         if (!Hash.isHex(batchId)) {
             return Optional.empty();
         }
-        return get(newest, Keys.batch(batchId))
+        return getSeldomPresent(newest, Keys.batch(batchId))
                 .map(ByteBuffer::wrap)
                 .map(b -> new BatchPlace(b.getLong(), b.getLong(), b.getLong()));
     }

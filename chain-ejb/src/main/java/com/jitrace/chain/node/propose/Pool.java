@@ -3,6 +3,7 @@ package com.jitrace.chain.node.propose;
 import com.jitrace.chain.gateway.NetworkState;
 import com.jitrace.chain.signing.OpenedBatch;
 import com.jitrace.chain.signing.SignedBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +30,7 @@ public final class Pool {
     private final Map<String, Waiting> byId = new LinkedHashMap<>();
 
     private final Map<String, Deque<Waiting>> byAuthor = new LinkedHashMap<>();
+    private final Map<ByteBuffer, OpenedBatch> byLeaf = new HashMap<>();
     private final Map<String, Long> authorBytes = new HashMap<>();
     private long bytes;
     private long arrivals;
@@ -46,6 +48,7 @@ public final class Pool {
         }
         Waiting waiting = new Waiting(batch, arrivals++);
         byId.put(batch.batchId(), waiting);
+        byLeaf.put(ByteBuffer.wrap(batch.source().leaf()), batch);
         byAuthor.computeIfAbsent(author, a -> new ArrayDeque<>()).add(waiting);
         authorBytes.merge(author, size, Long::sum);
         bytes += size;
@@ -58,10 +61,9 @@ public final class Pool {
     }
 
     /** The waiting batch that has exactly these bytes. */
-    public Optional<OpenedBatch> opened(SignedBatch source) {
-        return isEmpty()
-                ? Optional.empty()
-                : get(source.batchId()).filter(b -> b.source().equals(source));
+    public synchronized Optional<OpenedBatch> opened(SignedBatch source) {
+        return Optional.ofNullable(byLeaf.get(ByteBuffer.wrap(source.leaf())))
+                .filter(b -> b.source().equals(source));
     }
 
     /** All batches in the order of arrival. */
@@ -104,7 +106,7 @@ public final class Pool {
             }
         }
         candidates.sort(Comparator.comparingInt(Candidate::round)
-                .thenComparing(c -> c.waiting().arrival()));
+                .thenComparingLong(c -> c.waiting().arrival()));
         return candidates.stream().map(c -> c.waiting().batch()).toList();
     }
 
@@ -117,6 +119,7 @@ public final class Pool {
         long size = waiting.batch().source().bytes();
         Deque<Waiting> queue = byAuthor.getOrDefault(author, new ArrayDeque<>());
         queue.remove(waiting);
+        byLeaf.remove(ByteBuffer.wrap(waiting.batch().source().leaf()));
         bytes -= size;
         authorBytes.merge(author, -size, Long::sum);
         if (queue.isEmpty()) {
