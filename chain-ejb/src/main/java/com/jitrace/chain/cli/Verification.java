@@ -190,7 +190,7 @@ final class Verification {
         BlockValidation.Result result = next.leaves().isEmpty()
                 ? succession.judge(tip, store.state(), next.claim().body())
                 : succession.judge(
-                        tip, store.state(), next.leaves(), (all, at) -> next.open(all, at, genesis.chainId()));
+                        tip, store.state(), next.leaves(), (all, at) -> next.open(all, at, succession.chainId()));
         if (result instanceof BlockValidation.Invalid invalid) {
             long entry = tip.log().size() + Math.max(0, invalid.leaf());
             return next.certificate()

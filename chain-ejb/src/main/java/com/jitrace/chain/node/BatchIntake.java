@@ -55,7 +55,7 @@ final class BatchIntake {
             return new Submission.Refused(refusal.get());
         }
         Receipt receipt = firstReceipt(batch, now);
-        Optional<String> full = pool.offer(batch);
+        Optional<String> full = enqueue(batch);
         if (full.isPresent()) {
             return new Submission.Busy(RETRY_MILLIS, full.get());
         }
@@ -88,9 +88,18 @@ final class BatchIntake {
         Optional<Refusal> early = early(batch, now);
         if (early.isEmpty()) {
             // If the pool is full, the other node keeps the batch and offers it again.
-            pool.offer(batch);
+            enqueue(batch);
         }
         return early;
+    }
+
+    /** Returns why there is no room. A batch that became final while it was checked is taken out again, because no later block would do that. */
+    private Optional<String> enqueue(OpenedBatch batch) {
+        Optional<String> full = pool.offer(batch);
+        if (store.batch(batch.batchId()).isPresent()) {
+            pool.remove(batch.batchId());
+        }
+        return full;
     }
 
     private boolean isKnown(OpenedBatch batch) {

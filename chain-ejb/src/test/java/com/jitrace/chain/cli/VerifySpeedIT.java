@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Measures both programs on a real node's chain with one sale in each block, by HTTP, from the start of their process to its end. */
 @Tag("benchmark")
 class VerifySpeedIT {
-    private static final int SALES = TestSize.of("verify.sales", 20_000, 1_000);
+    private static final int SALES = TestSize.of("verify.sales", 60_000, 1_000);
 
     @Test
     void singleSalesByHttp(@TempDir Path home) throws Exception {

@@ -2,7 +2,12 @@ package com.jitrace.chain.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.ledger.Ledger;
+import com.jitrace.chain.node.propose.Outcomes;
+import com.jitrace.chain.node.propose.Pool;
+import com.jitrace.chain.signing.OpenedBatch;
 import com.jitrace.chain.signing.SignedBatch;
+import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
 
 /** How batches reach the leader. */
@@ -25,5 +30,27 @@ class OfferTest extends Cluster {
         turns(30);
         assertThat(isFinal("v3", lost)).isTrue();
         assertThat(isFinal("v3", behind)).isTrue();
+    }
+
+    @Test
+    void aBatchThatBecomesFinalWhileItIsCheckedDoesNotStayInThePool() throws InterruptedException {
+        turns(5);
+        SignedBatch batch = submitted("v1", "brand");
+        Member follower = member("v2");
+        StateStore overtaken = (StateStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StateStore.class}, (proxy, method, arguments) -> {
+                    Object answer = method.invoke(follower.state, arguments);
+                    turns(3);
+                    return answer;
+                });
+        Node.Parts parts = new Node.Parts(
+                genesis, follower.node().identity(), follower.blocks, overtaken, follower, follower, follower);
+        Pool pool = new Pool();
+
+        assertThat(new BatchIntake(parts, new Ledger(OpenedBatch::signedBy), pool, new Outcomes()).offered(batch))
+                .isEmpty();
+
+        assertThat(isFinal("v2", batch)).isTrue();
+        assertThat(pool.waiting()).isEmpty();
     }
 }
