@@ -67,6 +67,13 @@ final class Record {
         }
     }
 
+    /** The certificate of this height reached no honest disk, so the block was never final, and another one may be adopted. */
+    void lostBeforeFinal(long height, byte[] adopted) {
+        if (at(height).filter(hash -> !hash.equals(Hash.over(adopted).hex())).isPresent()) {
+            certified.remove(height);
+        }
+    }
+
     /** An honest validator reported in this epoch, and must sign nothing more in it. */
     void reported(String name, long epoch) {
         reported.put(name, epoch);

@@ -186,6 +186,10 @@ final class Settlers {
         document = Optional.of(drafted.signedBy("op1", World.key("operator")));
         epoch++;
         record.settled(drafted);
+        if (members.stream().filter(m -> m.liar.isEmpty()).allMatch(m -> m.certified() < drafted.height())) {
+            // If a node had shown that block, Customers would miss its batches.
+            drafted.block().ifPresent(body -> record.lostBeforeFinal(drafted.height(), body));
+        }
         tally.settlements++;
         tally.adopted += drafted.block().isPresent() ? 1 : 0;
         members.get(0)
