@@ -28,8 +28,8 @@ public final class ReplayState implements StateStore {
 
     private final RocksState stored;
     private final List<Executed> waiting = new ArrayList<>();
-    private final RocksState.Trees trees =
-            new RocksState.Trees(new ConcurrentHashMap<>(), new HashMap<>(), new HashMap<>());
+    private final StateWriter.Trees trees =
+            new StateWriter.Trees(new ConcurrentHashMap<>(), new HashMap<>(), new HashMap<>());
     private final Map<Overlay.Nonce, Long> nonces = new HashMap<>();
     private final Map<String, byte[]> pasts = new HashMap<>();
     private int waitingItemNodes;

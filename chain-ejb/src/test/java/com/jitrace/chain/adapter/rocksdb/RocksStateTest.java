@@ -105,10 +105,10 @@ class RocksStateTest extends StateStoreContract {
     void onlyDamageIsAnsweredWithMakingTheStateAgain() {
         Status full = new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space left on device");
         Status damaged = new Status(Status.Code.Corruption, Status.SubCode.None, "block checksum mismatch");
-        assertThat(RocksState.remedy(new RocksDBException(full)))
+        assertThat(Database.remedy(new RocksDBException(full)))
                 .contains("disk is full")
                 .doesNotContain("remove");
-        assertThat(RocksState.remedy(new RocksDBException(damaged))).contains("remove its folder chain/state");
+        assertThat(Database.remedy(new RocksDBException(damaged))).contains("remove its folder chain/state");
     }
 
     @Test
