@@ -10,7 +10,6 @@ import com.jitrace.chain.checkpoint.ValidatorSet;
 import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.node.peer.PeerMessage;
-import com.jitrace.chain.node.propose.OrderedBody;
 import com.jitrace.chain.signing.OpenedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.validator.Equivocation;
@@ -47,15 +46,6 @@ final class Chain implements AutoCloseable {
         CheckpointText text() {
             return vote.text();
         }
-    }
-
-    /** What happened to a certified block that another node sent. */
-    enum Adoption {
-        ADOPTED,
-        /** Not the next height, or this node accepts no blocks at present. */
-        NOT_NEXT,
-        /** The block is invalid or has no valid certificate: the sender is faulty. */
-        WRONG
     }
 
     private final CertifiedChain certified;
@@ -218,7 +208,8 @@ final class Chain implements AutoCloseable {
         }
     }
 
-    private void settle(Executed block, Certificate certificate) throws IOException {
+    /** Makes a written block the tip. The caller holds the lock. */
+    void settle(Executed block, Certificate certificate) throws IOException {
         certified.settle(block, certificate);
         comparison.release();
         pending = Optional.empty();
@@ -229,44 +220,6 @@ final class Chain implements AutoCloseable {
         watcher.certified(block);
         notifyAll();
         takeAdopted();
-    }
-
-    /** Accepts a block that others certified, after validating it completely. It replaces another block that waits for votes here. */
-    synchronized Adoption adopt(PeerMessage.Certified sent) {
-        Optional<OrderedBody> body = OrderedBody.read(sent.body());
-        if (body.isEmpty()) {
-            return Adoption.WRONG;
-        } else if (haltReason.isPresent() || closed || body.get().header().height() != tip().height() + 1) {
-            return Adoption.NOT_NEXT;
-        }
-        try {
-            boolean same =
-                    pending.filter(p -> Arrays.equals(p.body(), sent.body())).isPresent();
-            Optional<Executed> block = same ? pending.map(Pending::block) : certified.successor(body.get());
-            Optional<Certificate> certificate = block.flatMap(b -> certified.certificate(sent.note(), b));
-            if (certificate.isEmpty()) {
-                return Adoption.WRONG;
-            }
-            if (!same) {
-                certified.remembers(block.get(), certificate.get());
-                append(block.get(), certificate.get());
-            }
-            settle(block.get(), certificate.get());
-            return Adoption.ADOPTED;
-        } catch (IOException | RuntimeException e) {
-            LOG.log(Level.ERROR, "adopting a block", e);
-            halt("adopting height " + (tip().height() + 1) + " failed: " + e.getMessage());
-            return Adoption.NOT_NEXT;
-        }
-    }
-
-    private void append(Executed block, Certificate certificate) throws IOException {
-        if (blocks.height() > tip().height()) {
-            LOG.log(Level.WARNING, "height {0}: another block than this node's was certified", tip().height() + 1);
-            blocks.replace(block.firstIndex(), block.body(), certificate.note());
-        } else {
-            blocks.append(block.firstIndex(), block.body());
-        }
     }
 
     /** Why the next block could not include this batch; empty if it could. */
@@ -382,6 +335,11 @@ final class Chain implements AutoCloseable {
     /** The body that waits for votes, if this node voted for one. */
     Optional<byte[]> waiting() {
         return pending.map(Pending::body);
+    }
+
+    /** The block that waits for votes, if it has this body. */
+    Optional<Executed> votedFor(byte[] body) {
+        return pending.filter(p -> Arrays.equals(p.body(), body)).map(Pending::block);
     }
 
     /** The message that tells other nodes this node's height, vote and clock. */

@@ -38,6 +38,7 @@ final class PeerSync implements Runnable, Peers.Listener {
     private final ShunnedLeaders shunned;
     private final LeaderWatch leader;
     private final ProposalIntake proposals;
+    private final BlockAdoption adoption;
 
     private volatile long toldAt = Long.MIN_VALUE / 2;
     private long behindAt = -1;
@@ -58,6 +59,7 @@ final class PeerSync implements Runnable, Peers.Listener {
         this.shunned = new ShunnedLeaders(self);
         this.leader = new LeaderWatch(parts, chain, pool, states, shunned);
         this.proposals = new ProposalIntake(parts, chain, leader::failed);
+        this.adoption = new BlockAdoption(chain, parts.blocks());
     }
 
     ProposalIntake proposals() {
@@ -205,7 +207,7 @@ final class PeerSync implements Runnable, Peers.Listener {
         adopting.incrementAndGet();
         try {
             for (PeerMessage.Certified block : blocks.blocks()) {
-                if (chain.adopt(block) == Chain.Adoption.WRONG) {
+                if (adoption.adopt(block) == BlockAdoption.Result.WRONG) {
                     LOG.log(Level.WARNING, "{0} sent what is no certified block above height {1}", from, before);
                     break;
                 }

@@ -207,8 +207,8 @@ final class CouncilBugs {
                         Promise.C12),
                 bug(
                         "a certified block is put behind the one it replaces",
-                        "node/Chain.java",
-                        "if (blocks.height() > tip().height()) {\n            LOG",
+                        "node/BlockAdoption.java",
+                        "if (blocks.height() > chain.tip().height()) {\n            LOG",
                         "if (blocks.height() < 0) {\n            LOG",
                         Promise.C1,
                         Promise.C12),
