@@ -59,6 +59,8 @@
     <copy todir="${template}">
       <fileset dir="${root}" includes="mvnw,.mvn/jdk.sh,.mvn/wrapper/maven-wrapper.properties"/>
     </copy>
+    <!-- the tests of a pack need no database -->
+    <replaceregexp file="${template}/mvnw" match=".*/database\.sh.*\n" replace="" encoding="UTF-8"/>
   </target>
 
   <target name="archives" depends="clean,files,template">

@@ -8,7 +8,6 @@ import com.jitrace.spi.SpiVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
@@ -52,7 +51,13 @@ class SdkIT {
                             "<JiTrace-Pack-Id>green-tea<");
             assertThat(text(zip, "src/main/java/com/example/green_teapack/Pack.java"))
                     .contains("package com.example.green_teapack;", "\"green-tea\"");
-            assertThat(Path.of("../../mvnw")).hasContent(text(zip, "mvnw"));
+            assertThat(Pattern.compile("\\.mvn/\\w+\\.sh")
+                            .matcher(text(zip, "mvnw"))
+                            .results())
+                    .isNotEmpty()
+                    .allSatisfy(script -> assertThat(zip.getEntry(script.group()))
+                            .as("mvnw reads %s", script.group())
+                            .isNotNull());
             assertThat(Integer.toOctalString(zip.getEntry("mvnw").getUnixMode()))
                     .endsWith("755");
         }
