@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 
 /** Copies a 64-bit Linux program without its debugging information, which is nine tenths of the packed MariaDB. The offsets are those of elf(5). */
 final class StrippedElf {
+    private static final int BUFFER_BYTES = 64 * 1024;
     private static final int HEADERS_BYTES_MAX = 4096;
     private static final int PROGRAM_HEADERS_AT = 32;
     private static final int SECTION_HEADERS_AT = 40;
@@ -30,6 +31,8 @@ final class StrippedElf {
         }
         fields.putLong(SECTION_HEADERS_AT, 0).putInt(SECTION_COUNT_AND_NAMES_AT, 0);
         out.write(headers);
-        out.write(in.readNBytes(Math.toIntExact(end - headers.length)));
+        for (long left = end - headers.length; left > 0; left -= BUFFER_BYTES) {
+            out.write(in.readNBytes((int) Math.min(left, BUFFER_BYTES)));
+        }
     }
 }
