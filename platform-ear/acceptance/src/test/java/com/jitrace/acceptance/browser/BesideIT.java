@@ -19,13 +19,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** The application with three more validators beside it: what API clients, consumers and operators see when validators fail. */
 @Tag("deep-chain")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BesideIT {
     private static final long GOES_ON_MILLIS_TARGET = 5_000;
     private static final int ACCEPTED = 202;
@@ -314,6 +319,54 @@ class BesideIT {
             assertThat(operator.open("network").page().getByTestId("validator").allInnerTexts())
                     .doesNotContain(fifth.name());
         }
+    }
+
+    /** Last, because the leader stays barred for ten minutes. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void operatorsReadWhichLeaderWasPutOut() throws IOException {
+        beside.awaitAllEqual();
+        try (FalseVoter two = new FalseVoter(beside.homeOf(2));
+                FalseVoter three = new FalseVoter(beside.homeOf(3))) {
+            ValidatorProcesses.await("the leader is shunned", () -> {
+                theOthersGoOn();
+                String leader = lastProposer();
+                two.complainAbout(leader);
+                three.complainAbout(leader);
+                return shunnedForTwoBlocks().isPresent();
+            });
+        }
+        String told = shunnedForTwoBlocks().orElseThrow() + " proposed two blocks for one height.";
+        try (Playwright playwright = Playwright.create();
+                Browser browser = ChromiumFinder.launch(playwright);
+                Desk operator = Desk.signIn(site, browser, "operator");
+                Desk admin = Desk.signIn(site, browser, "brand-admin")) {
+            assertThat(operator.page().locator("main").innerText()).contains(told);
+            assertThat(admin.page().locator("main").innerText()).doesNotContain(told);
+            operator.open("network").inBoth("console-network-shunned");
+            assertThat(operator.page().getByTestId("shunned").innerText()).contains(told);
+        }
+        theOthersGoOn();
+    }
+
+    private static String lastProposer() {
+        String blocks = beside.ask(
+                        site.url() + "/chain/blocks?from=" + beside.network(1).get("height"))
+                .body();
+        JsonObject last = JsonParser.parseString(blocks)
+                .getAsJsonObject()
+                .getAsJsonArray("blocks")
+                .get(0)
+                .getAsJsonObject();
+        return last.getAsJsonObject("block").get("proposer").getAsString();
+    }
+
+    private static Optional<String> shunnedForTwoBlocks() {
+        return beside.network(1).getAsJsonArray("shunned").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(leader -> leader.get("fault").getAsString().equals("two-blocks"))
+                .map(leader -> leader.get("validator").getAsString())
+                .findFirst();
     }
 
     private static void readersCountTheNewValidator(Browser browser) {

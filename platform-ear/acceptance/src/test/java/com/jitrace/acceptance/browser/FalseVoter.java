@@ -6,6 +6,7 @@ import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.checkpoint.SignatureLine;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.signing.SecretKey;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** An attacker who has a validator's key and signs false votes with it. */
+/** An attacker who has a validator's key and sends false votes or complaints in its name. */
 final class FalseVoter implements AutoCloseable {
     /** Far above the size that a chain reaches in a test, so that these votes certify nothing. */
     static final long SIZE = 1_000_000;
@@ -31,7 +32,7 @@ final class FalseVoter implements AutoCloseable {
     private final SecretKey key;
     private final SocketPeers peers;
 
-    /** @param home data folder of a validator that is down and whose key the attacker uses */
+    /** @param home data folder of the validator whose key the attacker uses */
     FalseVoter(Path home) throws IOException {
         Path chain = home.resolve("chain");
         CanonicalJson network = CanonicalJson.parse(Files.readAllBytes(chain.resolve("network.json")));
@@ -45,8 +46,9 @@ final class FalseVoter implements AutoCloseable {
         first = genesis.validators().get(0).name();
         origin = genesis.origin();
         key = SeedFile.read(chain.resolve("keys/vote.seed"));
-        InetSocketAddress here = Optional.ofNullable(places.remove(name)).orElseThrow();
-        peers = new SocketPeers(new SocketPeers.Settings(name, genesis.chainId(), here, places, Optional.empty()));
+        places.remove(name);
+        peers = new SocketPeers(
+                new SocketPeers.Settings(name, genesis.chainId(), SocketPeers.loopback(0), places, Optional.empty()));
     }
 
     String name() {
@@ -61,6 +63,10 @@ final class FalseVoter implements AutoCloseable {
                 first,
                 new PeerMessage.Standing(
                         0, Optional.empty(), System.currentTimeMillis(), Optional.of(vote.note()), 0, 0));
+    }
+
+    void complainAbout(String leader) {
+        peers.sendToAll(new PeerMessage.Complaint(leader, LeaderFault.TWO_BLOCKS));
     }
 
     @Override
