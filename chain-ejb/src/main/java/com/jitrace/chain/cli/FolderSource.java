@@ -1,6 +1,6 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.rocksdb.ReplayState;
+import com.jitrace.chain.adapter.rocksdb.BufferedState;
 import com.jitrace.chain.adapter.rocksdb.StateAudit;
 import com.jitrace.chain.adapter.segment.SegmentBlocks;
 import com.jitrace.chain.block.Tip;
@@ -162,7 +162,7 @@ final class FolderSource implements Source {
 
     @Override
     public List<String> wrongState(StateStore replayed, Progress progress) {
-        if (!(replayed instanceof ReplayState onDisk)) {
+        if (!(replayed instanceof BufferedState onDisk)) {
             throw new IllegalArgumentException("a stored state is compared with a replay on disk");
         }
         try {

@@ -1,6 +1,6 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.adapter.rocksdb.ReplayState;
+import com.jitrace.chain.adapter.rocksdb.BufferedState;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.node.MemoryState;
@@ -37,14 +37,14 @@ final class Workplace implements AutoCloseable {
 
     static Workplace temporary() throws IOException {
         Path folder = Files.createTempDirectory("jitrace-verify");
-        return new Workplace(ReplayState.open(folder.resolve("state")), Optional.empty(), Optional.of(folder));
+        return new Workplace(BufferedState.forReplay(folder.resolve("state")), Optional.empty(), Optional.of(folder));
     }
 
     /** Opens a folder of an earlier run for this chain, or creates one; throws an IOException if it belongs to another chain. */
     static Workplace kept(Path folder, String chainId) throws IOException {
         Files.createDirectories(folder);
         Workplace workplace = new Workplace(
-                ReplayState.open(folder.resolve("state")), Optional.of(folder.resolve(FILE)), Optional.empty());
+                BufferedState.forReplay(folder.resolve("state")), Optional.of(folder.resolve(FILE)), Optional.empty());
         Optional<CanonicalJson> written = workplace.written();
         if (written.isPresent() && !written.get().text("chain").equals(chainId)) {
             workplace.close();
@@ -79,7 +79,8 @@ final class Workplace implements AutoCloseable {
 
     /** Stores the chain's id and the certificate of the last block in the state. */
     void keep(String chainId, Optional<String> note) throws IOException {
-        if (file.isPresent()) {
+        if (file.isPresent() && state instanceof BufferedState onDisk) {
+            onDisk.written();
             Path next = file.get().resolveSibling(FILE + ".next");
             Files.write(
                     next,

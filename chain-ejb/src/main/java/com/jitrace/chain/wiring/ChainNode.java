@@ -2,7 +2,7 @@ package com.jitrace.chain.wiring;
 
 import com.jitrace.chain.adapter.peer.SocketPeers;
 import com.jitrace.chain.adapter.ratis.RatisOrdering;
-import com.jitrace.chain.adapter.rocksdb.RocksState;
+import com.jitrace.chain.adapter.rocksdb.BufferedState;
 import com.jitrace.chain.adapter.segment.EvidenceFolder;
 import com.jitrace.chain.adapter.segment.SegmentBlocks;
 import com.jitrace.chain.checkpoint.Genesis;
@@ -74,7 +74,7 @@ public final class ChainNode implements AutoCloseable {
         Optional<MutualTls> tls = tls(own, network);
         // before Raft, whose threads would keep a process alive that cannot open its files
         SegmentBlocks blocks = SegmentBlocks.open(folder, genesis.chainId()).expecting(settings.seen());
-        RocksState state = RocksState.open(folder.resolve("state"));
+        BufferedState state = BufferedState.forNode(folder.resolve("state"));
         RatisOrdering ordering = new RatisOrdering(new RatisOrdering.Settings(
                 // Ratis recovers every group in its folder, so each epoch has a folder of its own.
                 folder.resolve(epochs.documents().isEmpty() ? RATIS : RATIS + "-" + epochs.present(genesis)),

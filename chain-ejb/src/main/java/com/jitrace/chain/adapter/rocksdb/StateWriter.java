@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -73,15 +74,18 @@ final class StateWriter {
         batch.put(Keys.height(block.tip().height()), new byte[0]);
     }
 
-    private void put(WriteBatch batch, Trees changes) throws RocksDBException {
-        for (var value : changes.values().entrySet()) {
-            batch.put(Keys.value(value.getKey()), value.getValue().canonical());
-        }
-        for (var node : changes.nodes().entrySet()) {
-            batch.put(Keys.node(node.getKey()), Records.node(node.getValue()));
-        }
-        for (var item : changes.items().entrySet()) {
-            batch.put(Keys.item(item.getKey()), Records.item(item.getValue()));
+    private static void put(WriteBatch batch, Trees changes) throws RocksDBException {
+        put(batch, changes.values(), Keys::value, CanonicalJson::canonical);
+        put(batch, changes.nodes(), Keys::node, Records::node);
+        put(batch, changes.items(), Keys::item, Records::item);
+    }
+
+    /** One small loop for all kinds: with a loop for each in one method, the JVM spends seconds on compiling that method again and again. */
+    private static <K, V> void put(
+            WriteBatch batch, Map<K, V> entries, Function<K, byte[]> key, Function<V, byte[]> value)
+            throws RocksDBException {
+        for (Map.Entry<K, V> entry : entries.entrySet()) {
+            batch.put(key.apply(entry.getKey()), value.apply(entry.getValue()));
         }
     }
 
@@ -137,9 +141,7 @@ final class StateWriter {
     }
 
     private void putPasts(WriteBatch batch, Overlay changes, long time) throws RocksDBException {
-        for (var past : changes.pasts().entrySet()) {
-            batch.put(Keys.past(past.getKey()), past.getValue());
-        }
+        put(batch, changes.pasts(), Keys::past, Function.identity());
         if (!changes.pasts().isEmpty()) {
             batch.put(Keys.pastsOf(time), Keys.batchIds(changes.pasts().keySet()));
             pasts.added(time);

@@ -9,10 +9,16 @@ import com.jitrace.chain.block.Tip;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.ledger.Overlay;
 import com.jitrace.chain.ledger.World;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.merkle.StateTree;
+import com.jitrace.chain.merkle.Tiles;
+import com.jitrace.chain.node.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,17 +41,54 @@ class FullStateIT {
                 .waitFor();
     }
 
-    @Test
-    void aFullDiskIsCalledAFullDiskAndTheStateGoesOnWhenThereIsRoom() throws Exception {
+    private void onASmallDisk(ThrowingConsumer<Path> test) throws Exception {
         Path small = Files.createDirectory(folder.resolve("small"));
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "size=" + SIZE_MIB + "m", "tmpfs", small.toString()) == 0,
                 "this user may not mount a file system");
         try {
-            fill(small);
+            test.accept(small);
         } finally {
             assertThat(run("umount", small.toString())).isZero();
         }
+    }
+
+    @Test
+    void aFullDiskIsCalledAFullDiskAndTheStateGoesOnWhenThereIsRoom() throws Exception {
+        onASmallDisk(FullStateIT::fill);
+    }
+
+    @Test
+    void aBufferThatCannotBeWrittenStillAnswersForTheLastCommittedBlock() throws Exception {
+        onASmallDisk(FullStateIT::fillUnderABuffer);
+    }
+
+    private static void fillUnderABuffer(Path small) throws IOException {
+        try (BufferedState state = BufferedState.forNode(small)) {
+            SmallBlocks blocks = new SmallBlocks(state);
+            useUp(small.resolve("somebody else's"));
+            AtomicReference<Hash> root = new AtomicReference<>();
+            assertThatExceptionOfType(UncheckedIOException.class)
+                    .isThrownBy(() -> {
+                        for (int i = 0; i < SmallBlocks.ITEMS; i++) {
+                            root.set(StateTree.root(state.state()));
+                            blocks.sell(1);
+                        }
+                    })
+                    .withMessageContaining("The disk is full");
+            assertThat(state.tip()).contains(blocks.tip());
+            assertThat(Tiles.root(state.tiles(), blocks.tip().log().size()))
+                    .isEqualTo(blocks.tip().log().root());
+            try (StateStore.Snapshot snapshot = state.snapshot()) {
+                assertThat(StateTree.root(snapshot.state())).isEqualTo(root.get());
+            }
+        }
+    }
+
+    private static void useUp(Path file) {
+        assertThatIOException()
+                .isThrownBy(() -> Files.write(file, new byte[SIZE_MIB << 20]))
+                .withMessageContaining("No space left");
     }
 
     private static void fill(Path small) throws IOException {
@@ -56,9 +99,7 @@ class FullStateIT {
             Ledger.begin(start, world.genesis);
             start.seal();
             state.begin(Tip.before(world.genesis), start);
-            assertThatIOException()
-                    .isThrownBy(() -> Files.write(other, new byte[SIZE_MIB << 20]))
-                    .withMessageContaining("No space left");
+            useUp(other);
             assertThatExceptionOfType(UncheckedIOException.class)
                     .isThrownBy(() -> {
                         for (int i = 0; i < WRITES_MAX; i++) {
