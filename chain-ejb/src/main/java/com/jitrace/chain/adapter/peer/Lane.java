@@ -1,8 +1,7 @@
 package com.jitrace.chain.adapter.peer;
 
-import com.jitrace.chain.node.peer.PeerMessage;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.util.ArrayDeque;
@@ -41,13 +40,13 @@ final class Lane implements Runnable, AutoCloseable {
         thread.start();
     }
 
-    synchronized void send(PeerMessage message) {
-        byte[] encoded = Wire.encode(message);
-        while (bytes + encoded.length > QUEUE_BYTES_MAX && !queue.isEmpty()) {
+    /** @param frame a message with its length; it is not copied */
+    synchronized void send(byte[] frame) {
+        while (bytes + frame.length > QUEUE_BYTES_MAX && !queue.isEmpty()) {
             bytes -= queue.removeFirst().length;
         }
-        queue.addLast(encoded);
-        bytes += encoded.length;
+        queue.addLast(frame);
+        bytes += frame.length;
         notifyAll();
     }
 
@@ -79,12 +78,10 @@ final class Lane implements Runnable, AutoCloseable {
         return next;
     }
 
-    private void write(byte[] message) throws InterruptedException {
+    private void write(byte[] frame) throws InterruptedException {
         try {
-            DataOutputStream out = new DataOutputStream(connection().getOutputStream());
-            byte[] framed = new byte[Integer.BYTES + message.length];
-            java.nio.ByteBuffer.wrap(framed).putInt(message.length).put(message);
-            out.write(framed);
+            OutputStream out = connection().getOutputStream();
+            out.write(frame);
             out.flush();
             say(true, "");
         } catch (IOException e) {

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.nio.channels.ServerSocketChannel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,8 @@ public final class SocketPeers implements Peers {
     SocketPeers(Settings settings, Lookup lookup) throws IOException {
         this.settings = settings;
         this.lookup = lookup;
-        this.server = new ServerSocket();
+        // A channel's sockets read with one system call. Plain ones need three once they have had a timeout.
+        this.server = ServerSocketChannel.open().socket();
         server.setReuseAddress(true);
         try {
             server.bind(settings.here());
@@ -288,7 +290,13 @@ public final class SocketPeers implements Peers {
             LOG.log(Level.DEBUG, "{0} is no peer any more", to);
             return;
         }
-        lane.send(message);
+        lane.send(Wire.framed(message));
+    }
+
+    @Override
+    public void sendToAll(PeerMessage message) {
+        byte[] frame = Wire.framed(message);
+        lanes.values().forEach(lane -> lane.send(frame));
     }
 
     @Override

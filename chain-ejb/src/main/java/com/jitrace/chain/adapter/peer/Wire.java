@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +40,15 @@ final class Wire {
     private static final String COMPLAINT = "complaint";
 
     private Wire() {}
+
+    /** The message after its length, as it is sent. */
+    static byte[] framed(PeerMessage message) {
+        byte[] encoded = encode(message);
+        return ByteBuffer.allocate(Integer.BYTES + encoded.length)
+                .putInt(encoded.length)
+                .put(encoded)
+                .array();
+    }
 
     static byte[] encode(PeerMessage message) {
         return written(

@@ -120,6 +120,9 @@ final class RaftSetup {
         // With log metadata each block costs a second entry, sync and round, only to say that the first is committed.
         // Followers learn that from the leader's vote, or with the next entry or heartbeat.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
+        // A follower writes an entry in the thread that received it. With one block under way, a queue of appends only
+        // costs a thread switch.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, TimeDuration.valueOf(1, TimeUnit.SECONDS));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, TimeDuration.valueOf(2, TimeUnit.SECONDS));
