@@ -54,7 +54,7 @@ public final class BlockBuilder {
     }
 
     public Addition add(OpenedBatch batch) {
-        long moreBytes = batch.source().bytes() + (long) LENGTH_BYTES * batch.leaves();
+        long moreBytes = batch.bytes() + (long) LENGTH_BYTES * batch.leaves();
         long moreTouches =
                 batch.statements().stream().mapToLong(Statement::touches).sum();
         if (leaves.size() + batch.leaves() >= Limits.BLOCK_LEAVES_MAX

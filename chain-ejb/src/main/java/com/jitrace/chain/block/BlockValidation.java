@@ -4,6 +4,7 @@ import com.jitrace.chain.checkpoint.CheckpointText;
 import com.jitrace.chain.entry.BatchHeader;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.Malformed;
+import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.ledger.InForce;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.ledger.State;
@@ -69,7 +70,6 @@ public record BlockValidation(Ledger ledger, String chainId) {
 
     public Result judge(Tip parent, State state, List<byte[]> leaves, Opener opener) {
         int last = leaves.size() - 1;
-        int at = last;
         try {
             BlockHeader header = BlockHeader.parse(leaves.get(last));
             InForce inForce = ledger.named(state, parent.height() + 1);
@@ -82,23 +82,9 @@ public record BlockValidation(Ledger ledger, String chainId) {
                 return new Invalid(last, unsettled.get());
             }
             BlockBuilder draft = new BlockBuilder(ledger, parent, state, header.time());
-            at = 0;
-            while (at < last) {
-                OpenedBatch.Opening opening = opener.open(leaves, at);
-                if (opening instanceof OpenedBatch.Closed closed) {
-                    return new Invalid(
-                            at + 1 + closed.refusal().entry(), closed.refusal().toString());
-                }
-                OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
-                BlockBuilder.Addition addition = draft.add(batch);
-                if (addition instanceof BlockBuilder.Rejected rejected) {
-                    return new Invalid(
-                            at + 1 + rejected.refusal().entry(),
-                            rejected.refusal().toString());
-                } else if (addition instanceof BlockBuilder.Full) {
-                    return new Invalid(at, "more than a block may hold");
-                }
-                at += batch.leaves();
+            Optional<Invalid> wrongBatch = addBatches(draft, leaves, opener);
+            if (wrongBatch.isPresent()) {
+                return wrongBatch.get();
             }
             Executed executed = draft.close(inForce.epoch(), header.proposer(), header.set());
             if (!executed.header().equals(header)) {
@@ -110,8 +96,36 @@ public record BlockValidation(Ledger ledger, String chainId) {
                     ? new Invalid(last, "not the block that the reports voted for")
                     : new Valid(executed);
         } catch (Malformed e) {
-            return new Invalid(at, e.detail());
+            return new Invalid(last, e.detail());
         }
+    }
+
+    /** Adds the batches of these leaves to the draft, up to the first one that is wrong. */
+    private static Optional<Invalid> addBatches(BlockBuilder draft, List<byte[]> leaves, Opener opener) {
+        int at = 0;
+        try {
+            while (at < leaves.size() - 1) {
+                OpenedBatch.Opening opening = opener.open(leaves, at);
+                if (opening instanceof OpenedBatch.Closed closed) {
+                    return Optional.of(refused(at, closed.refusal()));
+                }
+                OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
+                BlockBuilder.Addition addition = draft.add(batch);
+                if (addition instanceof BlockBuilder.Rejected rejected) {
+                    return Optional.of(refused(at, rejected.refusal()));
+                } else if (addition instanceof BlockBuilder.Full) {
+                    return Optional.of(new Invalid(at, "more than a block may hold"));
+                }
+                at += batch.leaves();
+            }
+            return Optional.empty();
+        } catch (Malformed e) {
+            return Optional.of(new Invalid(at, e.detail()));
+        }
+    }
+
+    private static Invalid refused(int batchLeaf, Refusal refusal) {
+        return new Invalid(batchLeaf + 1 + refusal.entry(), refusal.toString());
     }
 
     /** At a height that the operators settled, their documents must be valid, and the block must be the adopted one if there is one. */

@@ -38,7 +38,12 @@ public record ValidatorSet(List<Vkey> validators) {
     }
 
     public Optional<Vkey> named(String name) {
-        return validators.stream().filter(v -> v.name().equals(name)).findFirst();
+        for (Vkey validator : validators) {
+            if (validator.name().equals(name)) {
+                return Optional.of(validator);
+            }
+        }
+        return Optional.empty();
     }
 
     public Set<String> names() {

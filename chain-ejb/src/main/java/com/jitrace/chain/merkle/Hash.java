@@ -5,7 +5,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -45,7 +44,16 @@ public final class Hash implements Comparable<Hash> {
         if (!isHex(text)) {
             throw new IllegalArgumentException("not 64 lower-case hex digits: " + text);
         }
-        return new Hash(HexFormat.of().parseHex(text));
+        byte[] bytes = new byte[BYTES];
+        for (int at = 0; at < BYTES; at++) {
+            bytes[at] = (byte) (digit(text.charAt(2 * at)) << 4 | digit(text.charAt(2 * at + 1)));
+        }
+        return new Hash(bytes);
+    }
+
+    /** In ASCII the low four bits count from '0' and from 'a' = 1, and only the letters have bit 6. */
+    private static int digit(char hex) {
+        return (hex & 15) + 9 * (hex >> 6);
     }
 
     /** Whether these are 64 lower-case hex digits. The loop has no branch: the processor cannot guess whether a digit or a letter comes next. */

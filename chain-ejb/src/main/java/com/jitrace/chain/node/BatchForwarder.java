@@ -86,10 +86,10 @@ final class BatchForwarder {
         for (OpenedBatch batch : waiting) {
             if (behind) {
                 break;
-            } else if (underWay + batch.source().bytes() > UNDER_WAY_BYTES_MAX) {
+            } else if (underWay + batch.bytes() > UNDER_WAY_BYTES_MAX) {
                 behind = true;
             } else {
-                underWay += batch.source().bytes();
+                underWay += batch.bytes();
                 if (isDue(batch.batchId())) {
                     due.add(batch.source());
                 }

@@ -170,7 +170,7 @@ final class ProposalIntake {
     /** Learns which block another validator got. */
     void compare(String sender, PeerMessage.Received received) {
         comparison.hear(sender, received);
-        if (comparison.held().isPresent()) {
+        if (comparison.held().isPresent() && chain.waiting().isEmpty()) {
             synchronized (chain) {
                 follow();
             }

@@ -24,6 +24,7 @@ public final class OpenedBatch {
     public record Closed(Refusal refusal) implements Opening {}
 
     private final SignedBatch source;
+    private final long bytes;
     private final BatchHeader header;
     private final byte[] signed;
     private final String batchId;
@@ -34,6 +35,7 @@ public final class OpenedBatch {
 
     private OpenedBatch(SignedBatch source, BatchHeader header, List<Statement> statements, List<Hash> entryHashes) {
         this.source = source;
+        this.bytes = source.bytes();
         this.header = header;
         this.signed = Tag.BATCH.before(header.unsigned());
         this.batchId = Hash.over(signed).hex();
@@ -83,6 +85,11 @@ public final class OpenedBatch {
 
     public SignedBatch source() {
         return source;
+    }
+
+    /** The size of all its leaves. */
+    public long bytes() {
+        return bytes;
     }
 
     public BatchHeader header() {

@@ -91,29 +91,22 @@ public final class Votes {
 
     /** Whether this validator has sent a vote for this text. The signature is not verified. */
     public boolean claims(Vkey vkey, CheckpointText text) {
-        return of(vkey).stream().anyMatch(h -> h.vote.text().equals(text));
+        for (Heard kept : of(vkey)) {
+            if (kept.vote.text().equals(text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The certificate for this text, once a quorum of the set has signed it: just a quorum of lines, in the set's order. */
     public Optional<Certificate> certificate(ValidatorSet set, CheckpointText text) {
         int quorum = set.quorum();
-        List<Heard> claims = new ArrayList<>();
-        for (Vkey vkey : set.validators()) {
-            of(vkey).stream().filter(h -> h.vote.text().equals(text)).forEach(claims::add);
-        }
+        List<Heard> claims = claimsOf(set, text);
         if (claims.size() < quorum) {
             return Optional.empty();
         }
-        Map<Vkey, SignatureLine> lines = new HashMap<>();
-        claims.stream().filter(h -> h.verified).forEach(h -> lines.put(h.vkey, h.vote.line()));
-        for (Heard claim : claims) {
-            boolean needed = lines.size() < quorum && !lines.containsKey(claim.vkey);
-            if (needed && claim.signed()) {
-                lines.put(claim.vkey, claim.vote.line());
-            } else if (needed) {
-                of(claim.vkey).remove(claim);
-            }
-        }
+        Map<Vkey, SignatureLine> lines = validLines(claims, quorum);
         if (lines.size() < quorum) {
             return Optional.empty();
         }
@@ -123,5 +116,36 @@ public final class Votes {
                         .filter(lines::containsKey)
                         .map(lines::get)
                         .toList()));
+    }
+
+    private List<Heard> claimsOf(ValidatorSet set, CheckpointText text) {
+        List<Heard> claims = new ArrayList<>();
+        for (Vkey vkey : set.validators()) {
+            for (Heard claim : of(vkey)) {
+                if (claim.vote.text().equals(text)) {
+                    claims.add(claim);
+                }
+            }
+        }
+        return claims;
+    }
+
+    /** Verifies only as many votes as the quorum needs, and forgets those that are not valid. */
+    private Map<Vkey, SignatureLine> validLines(List<Heard> claims, int quorum) {
+        Map<Vkey, SignatureLine> lines = new HashMap<>();
+        for (Heard claim : claims) {
+            if (claim.verified) {
+                lines.put(claim.vkey, claim.vote.line());
+            }
+        }
+        for (Heard claim : claims) {
+            boolean needed = lines.size() < quorum && !lines.containsKey(claim.vkey);
+            if (needed && claim.signed()) {
+                lines.put(claim.vkey, claim.vote.line());
+            } else if (needed) {
+                of(claim.vkey).remove(claim);
+            }
+        }
+        return lines;
     }
 }

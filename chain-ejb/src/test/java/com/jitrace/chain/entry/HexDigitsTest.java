@@ -42,12 +42,13 @@ class HexDigitsTest {
     }
 
     @Test
-    void hashesAreWrittenAsTheJdkWritesThem() {
+    void hashesAreWrittenAndReadAsTheJdkDoesIt() {
         Random random = new Random(26);
         byte[] bytes = new byte[Hash.BYTES];
         for (int i = 0; i < 100; i++) {
             random.nextBytes(bytes);
             assertThat(Hash.of(bytes).hex()).isEqualTo(HexFormat.of().formatHex(bytes));
+            assertThat(Hash.hex(HexFormat.of().formatHex(bytes)).bytes()).isEqualTo(bytes);
         }
     }
 }

@@ -38,7 +38,7 @@ public final class Pool {
     /** Returns empty if the batch was added or already waits, otherwise why there is no room. */
     public synchronized Optional<String> offer(OpenedBatch batch) {
         String author = batch.header().author();
-        long size = batch.source().bytes();
+        long size = batch.bytes();
         if (byId.containsKey(batch.batchId())) {
             return Optional.empty();
         } else if (bytes + size > POOL_BYTES_MAX) {
@@ -116,7 +116,7 @@ public final class Pool {
             return;
         }
         String author = waiting.batch().header().author();
-        long size = waiting.batch().source().bytes();
+        long size = waiting.batch().bytes();
         Deque<Waiting> queue = byAuthor.getOrDefault(author, new ArrayDeque<>());
         queue.remove(waiting);
         byLeaf.remove(ByteBuffer.wrap(waiting.batch().source().leaf()));

@@ -142,8 +142,8 @@ final class CouncilBugs {
                 bug(
                         "votes for any block count together",
                         "validator/Votes.java",
-                        "filter(h -> h.vote.text().equals(text)",
-                        "filter(h -> h.vote.text().size() >= text.size()",
+                        "if (claim.vote.text().equals(text))",
+                        "if (claim.vote.text().size() >= text.size())",
                         Promise.C1,
                         Promise.C3),
                 bug(
