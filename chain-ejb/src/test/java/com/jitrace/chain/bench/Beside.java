@@ -5,16 +5,20 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Compares the processor time of four validators of this version with four of another one. They work in turn, so both meet the same machine. */
+/**
+ * Compares four validators of this version with four of another one. They work in turn and begin in turn, so both meet the same machine. Each kind
+ * of work is measured with the client at the leader and at a follower, because the election decides that and it changes the cost.
+ */
 final class Beside {
     static final long WAIT_MILLIS_MAX = 120_000;
 
     private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warmUp", 4);
-    private static final int ROUNDS = Integer.getInteger("bench.rounds", 5);
-    private static final int BATCHES_PER_ROW = 3;
+    private static final int ROUNDS = Integer.getInteger("bench.rounds", 10);
 
     private enum Work {
         BLOCK("a block with one event", "singly", 70, 1),
@@ -37,7 +41,14 @@ final class Beside {
     /** Microseconds for one event. */
     private record Cost(double withoutCompilers, double all, double elapsed) {}
 
-    private record Round(Work work, Cost other, Cost own) {}
+    private record Case(Work work, boolean atLeader) {
+        @Override
+        public String toString() {
+            return work.name + (atLeader ? ", client at the leader" : ", client at a follower");
+        }
+    }
+
+    private record Round(Cost other, Cost own) {}
 
     private Beside() {}
 
@@ -45,54 +56,76 @@ final class Beside {
     static void run(Path folder, Path otherJar) throws IOException, InterruptedException, URISyntaxException {
         Path bench = Path.of(
                 Beside.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        List<Round> rounds = new ArrayList<>();
+        Map<Case, List<Round>> rounds = new LinkedHashMap<>();
+        for (Work work : Work.values()) {
+            rounds.put(new Case(work, true), new ArrayList<>());
+            rounds.put(new Case(work, false), new ArrayList<>());
+        }
         try (DrivenCouncil other = new DrivenCouncil(folder.resolve("other"), otherJar + File.pathSeparator + bench);
                 DrivenCouncil own = new DrivenCouncil(folder.resolve("own"), System.getProperty("java.class.path"))) {
-            other.run("begin");
-            own.run("begin");
-            for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
-                for (Work work : Work.values()) {
-                    Round done = new Round(work, cost(other, work), cost(own, work));
+            other.validator(true).run("begin");
+            own.validator(true).run("begin");
+            for (int number = -WARM_UP_ROUNDS; number < ROUNDS; number++) {
+                for (Map.Entry<Case, List<Round>> each : rounds.entrySet()) {
+                    Round done = round(other, own, each.getKey(), number % 2 == 0);
                     System.out.printf(
                             "  round %d, %s: other %,.0f µs, this %,.0f µs%n",
-                            round, work.name, done.other.withoutCompilers, done.own.withoutCompilers);
-                    if (round >= 0) {
-                        rounds.add(done);
+                            number, each.getKey(), done.other.elapsed, done.own.elapsed);
+                    if (number >= 0) {
+                        each.getValue().add(done);
                     }
                 }
             }
         }
-        for (Work work : Work.values()) {
-            print(work, rounds.stream().filter(r -> r.work == work).toList());
-        }
+        rounds.forEach(Beside::print);
     }
 
-    private static Cost cost(DrivenCouncil council, Work work) throws IOException {
-        council.run("sign " + work.rows + " " + work.entriesEach);
+    private static Round round(DrivenCouncil other, DrivenCouncil own, Case measured, boolean otherBegins)
+            throws IOException {
+        Cost first = cost(otherBegins ? other : own, measured);
+        Cost second = cost(otherBegins ? own : other, measured);
+        return otherBegins ? new Round(first, second) : new Round(second, first);
+    }
+
+    private static Cost cost(DrivenCouncil council, Case measured) throws IOException {
+        Work work = measured.work;
+        DrivenCouncil.Validator client = council.validator(measured.atLeader);
+        client.run("sign " + work.rows + " " + work.entriesEach);
         DrivenCouncil.Cpu before = council.cpu();
         long begun = System.nanoTime();
-        council.run(work.command);
+        client.run(work.command);
         long elapsed = System.nanoTime() - begun;
         DrivenCouncil.Cpu after = council.cpu();
-        double events = (double) work.rows * BATCHES_PER_ROW * work.entriesEach;
+        double events = (double) work.rows * Load.BATCHES_PER_ROW * work.entriesEach;
         long all = after.allNanos() - before.allNanos();
         long compilers = after.compilerNanos() - before.compilerNanos();
         return new Cost((all - compilers) / 1e3 / events, all / 1e3 / events, elapsed / 1e3 / events);
     }
 
-    private static void print(Work work, List<Round> rounds) {
+    private static void print(Case measured, List<Round> rounds) {
+        double[] byClock = sorted(rounds, r -> r.own.elapsed / r.other.elapsed);
         System.out.printf(
-                "beside, %s: other %,.0f µs, this %,.0f µs, ratio %.2f; with the JVM's compilers %.2f, by the clock %.2f (medians of %d rounds)%n",
-                work.name,
+                "beside, %s: by the clock other %,.0f µs, this %,.0f µs, ratio %.2f (%.2f to %.2f); processor time other %,.0f µs, this %,.0f µs,"
+                        + " ratio %.2f, with the JVM's compilers %.2f (medians of %d rounds)%n",
+                measured,
+                median(rounds, r -> r.other.elapsed),
+                median(rounds, r -> r.own.elapsed),
+                median(rounds, r -> r.own.elapsed / r.other.elapsed),
+                byClock[0],
+                byClock[byClock.length - 1],
                 median(rounds, r -> r.other.withoutCompilers),
                 median(rounds, r -> r.own.withoutCompilers),
                 median(rounds, r -> r.own.withoutCompilers / r.other.withoutCompilers),
                 median(rounds, r -> r.own.all / r.other.all),
-                median(rounds, r -> r.own.elapsed / r.other.elapsed),
                 rounds.size());
     }
 
+    private static double[] sorted(List<Round> rounds, ToDoubleFunction<Round> value) {
+        return rounds.stream().mapToDouble(value).sorted().toArray();
+    }
+
     private static double median(List<Round> rounds, ToDoubleFunction<Round> value) {
-        return rounds.stream().mapToDouble(value).sorted().toArray()[rounds.size() / 2];
+        double[] values = sorted(rounds, value);
+        return (values[(values.length - 1) / 2] + values[values.length / 2]) / 2;
     }
 }

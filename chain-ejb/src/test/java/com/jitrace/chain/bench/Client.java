@@ -50,7 +50,7 @@ record Client(Node node) {
             int own = i;
             clients[i] = new Thread(() -> {
                 for (int at = 0; at < batches.size(); at++) {
-                    if (at / 3 % CLIENT_THREADS == own) {
+                    if (at / Load.BATCHES_PER_ROW % CLIENT_THREADS == own) {
                         submit(batches.get(at));
                     }
                 }

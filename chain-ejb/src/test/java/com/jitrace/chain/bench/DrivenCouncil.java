@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Four {@link Driven} validators of one version; the first one has the client. */
+/** Four {@link Driven} validators of one version. */
 final class DrivenCouncil implements AutoCloseable {
     private static final String ORIGIN = "bench.test/jitrace";
     private static final int NODES = 4;
@@ -20,8 +20,21 @@ final class DrivenCouncil implements AutoCloseable {
     /** Processor time of all four processes, and the part of it that the JVM's compilers took. */
     record Cpu(long allNanos, long compilerNanos) {}
 
-    private final List<Process> nodes = new ArrayList<>();
-    private final BufferedReader answers;
+    /** One of the four processes. */
+    record Validator(Process process, BufferedReader answers, Path home) {
+        /** Returns whether this validator proposed the last block. */
+        boolean run(String command) throws IOException {
+            process.getOutputStream().write((command + "\n").getBytes(StandardCharsets.US_ASCII));
+            process.getOutputStream().flush();
+            String answer = answers.readLine();
+            if (!"true".equals(answer) && !"false".equals(answer)) {
+                throw new IOException("\"" + command + "\" was answered with " + answer + "; see stderr in " + home);
+            }
+            return Boolean.parseBoolean(answer);
+        }
+    }
+
+    private final List<Validator> nodes = new ArrayList<>();
 
     DrivenCouncil(Path folder, String classPath) throws IOException {
         List<Path> homes = IntStream.rangeClosed(1, NODES)
@@ -29,7 +42,7 @@ final class DrivenCouncil implements AutoCloseable {
                 .toList();
         NewNetwork.create(homes, ORIGIN, 1);
         for (Path home : homes) {
-            nodes.add(new ProcessBuilder(
+            Process process = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
                             "-Xmx512m",
@@ -40,29 +53,30 @@ final class DrivenCouncil implements AutoCloseable {
                             classPath,
                             Driven.class.getName(),
                             home.toString(),
-                            ORIGIN)
+                            ORIGIN,
+                            homes.getFirst().resolve("operators/op1.seed").toString(),
+                            String.valueOf(nodes.size() * Load.ITEMS / NODES))
                     .redirectError(home.resolve("stderr").toFile())
-                    .start());
+                    .start();
+            nodes.add(new Validator(process, Alone.lines(process), home));
         }
-        this.answers = Alone.lines(nodes.getFirst());
     }
 
-    /** Returns the height after the command. */
-    long run(String command) throws IOException {
-        nodes.getFirst().getOutputStream().write((command + "\n").getBytes(StandardCharsets.US_ASCII));
-        nodes.getFirst().getOutputStream().flush();
-        String answer = answers.readLine();
-        if (answer == null) {
-            throw new IOException("the first validator ended at \"" + command + "\"; see stderr in its folder");
+    /** The leader, or the first of the others. */
+    Validator validator(boolean leading) throws IOException {
+        for (Validator node : nodes) {
+            if (node.run("leads") == leading) {
+                return node;
+            }
         }
-        return Long.parseLong(answer);
+        throw new IOException("the leader changed while the validators were asked");
     }
 
     Cpu cpu() throws IOException {
         long all = 0;
         long compilers = 0;
-        for (Process node : nodes) {
-            Path process = Path.of("/proc/" + node.pid());
+        for (Validator node : nodes) {
+            Path process = Path.of("/proc/" + node.process().pid());
             all += ticks(stat(process));
             try (Stream<Path> threads = Files.list(process.resolve("task"))) {
                 for (Path thread : threads.toList()) {
@@ -93,11 +107,11 @@ final class DrivenCouncil implements AutoCloseable {
 
     @Override
     public void close() throws IOException, InterruptedException {
-        for (Process node : nodes) {
-            node.getOutputStream().close();
+        for (Validator node : nodes) {
+            node.process().getOutputStream().close();
         }
-        for (Process node : nodes) {
-            node.waitFor();
+        for (Validator node : nodes) {
+            node.process().waitFor();
         }
     }
 }

@@ -22,6 +22,7 @@ import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
 final class Load {
     static final int ITEMS = 1_000_000;
     static final int BRANDS = 4;
+    static final int BATCHES_PER_ROW = 3;
     private static final int ENTRY_ITEMS = 100_000;
     private static final Details IN_PARIS = Details.none().withPlace(Place.of("FR-IDF"));
 
@@ -44,8 +46,15 @@ final class Load {
     private final int[] nextItem = new int[BRANDS];
 
     Load(ChainGateway gateway, SecretKey operator) {
+        this(gateway, operator, 0);
+    }
+
+    /** @param firstItem of each brand; several loads on one chain must begin far enough apart */
+    Load(ChainGateway gateway, SecretKey operator, int firstItem) {
         this.gateway = gateway;
         this.operator = operator;
+        this.nonces = firstItem * BRANDS * BATCHES_PER_ROW;
+        Arrays.fill(nextItem, firstItem);
     }
 
     private static Hash hash(String name) {
