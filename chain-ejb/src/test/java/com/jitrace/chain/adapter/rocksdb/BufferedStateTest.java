@@ -66,15 +66,16 @@ class BufferedStateTest extends StateStoreContract {
         Map<Tip, Hash> roots = new HashMap<>();
         try (BufferedState running = BufferedState.forNode(folder.resolve("running"))) {
             SmallBlocks blocks = new SmallBlocks(running);
-            for (int block = 0; block < 150; block++) {
-                blocks.sell(1);
+            for (int block = 0; block < 12; block++) {
+                blocks.sell(block == 0 ? BufferedState.NODE_LEAVES_MAX : 40);
                 roots.put(blocks.tip(), StateTree.root(running.state()));
-            }
-            try (RocksState left = RocksState.open(copy(folder.resolve("running"), folder.resolve("left")))) {
-                Tip stored = left.tip().orElseThrow();
-                assertThat(blocks.tip().log().size() - stored.log().size())
-                        .isBetween(1L, (long) BufferedState.NODE_LEAVES_MAX);
-                assertThat(StateTree.root(left.state())).isEqualTo(roots.get(stored));
+                Path killed = copy(folder.resolve("running"), folder.resolve("killed " + block));
+                try (RocksState left = RocksState.open(killed)) {
+                    Tip stored = left.tip().orElseThrow();
+                    assertThat(blocks.tip().log().size() - stored.log().size())
+                            .isBetween(block == 0 ? 0L : 1L, (long) BufferedState.NODE_LEAVES_MAX);
+                    assertThat(StateTree.root(left.state())).isEqualTo(roots.get(stored));
+                }
             }
         }
     }

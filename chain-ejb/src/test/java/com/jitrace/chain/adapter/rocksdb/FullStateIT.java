@@ -30,6 +30,8 @@ class FullStateIT {
     /** RocksDB reserves some space, so the first writes on a full disk succeed. */
     private static final int WRITES_MAX = 200_000;
 
+    private static final int SALES_IN_A_BLOCK = 50;
+
     @TempDir
     Path folder;
 
@@ -70,9 +72,9 @@ class FullStateIT {
             AtomicReference<Hash> root = new AtomicReference<>();
             assertThatExceptionOfType(UncheckedIOException.class)
                     .isThrownBy(() -> {
-                        for (int i = 0; i < SmallBlocks.ITEMS; i++) {
+                        for (int sold = 0; sold < SmallBlocks.ITEMS; sold += SALES_IN_A_BLOCK) {
                             root.set(StateTree.root(state.state()));
-                            blocks.sell(1);
+                            blocks.sell(SALES_IN_A_BLOCK);
                         }
                     })
                     .withMessageContaining("The disk is full");

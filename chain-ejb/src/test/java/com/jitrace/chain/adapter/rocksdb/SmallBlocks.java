@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /** A brand with released items, whose blocks are executed on each of some stores and committed there. */
 final class SmallBlocks {
-    static final int ITEMS = 10_000;
+    static final int ITEMS = 100_000;
 
     private final World world = new World();
     private final List<StateStore> stores;
