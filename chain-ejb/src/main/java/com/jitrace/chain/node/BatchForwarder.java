@@ -41,6 +41,9 @@ final class BatchForwarder {
     /** Whether a batch waits that was not sent to the leader yet. */
     private boolean behind;
 
+    private String oldest = "";
+    private long oldestSince;
+
     BatchForwarder(
             Node.Parts parts, Chain chain, Pool pool, Outcomes outcomes, BatchIntake intake, PeerQuestions questions) {
         this.parts = parts;
@@ -69,7 +72,7 @@ final class BatchForwarder {
 
     /**
      * Sends waiting batches to the leader in the order of their arrival, never more than it has room for. A new leader gets them at once, the same
-     * leader again every second, until they are final, refused or expired.
+     * leader again every second while the oldest one makes no progress.
      */
     synchronized void offerWaiting() {
         List<OpenedBatch> waiting = pool.waiting();
@@ -82,6 +85,8 @@ final class BatchForwarder {
         offered.keySet().removeIf(id -> pool.get(id).isEmpty());
         underWay = 0;
         behind = leader.isEmpty();
+        long now = clock.millis();
+        boolean stuck = isStuck(waiting, now);
         List<SignedBatch> due = new ArrayList<>();
         for (OpenedBatch batch : waiting) {
             if (behind) {
@@ -90,7 +95,7 @@ final class BatchForwarder {
                 behind = true;
             } else {
                 underWay += batch.bytes();
-                if (isDue(batch.batchId())) {
+                if (isDue(batch.batchId(), now, stuck)) {
                     due.add(batch.source());
                 }
             }
@@ -98,9 +103,19 @@ final class BatchForwarder {
         leader.ifPresent(l -> send(l, due));
     }
 
-    private boolean isDue(String batchId) {
-        long now = clock.millis();
-        if (!PeerQuestions.isPast(now, offered.getOrDefault(batchId, Long.MIN_VALUE / 2), OFFER_MILLIS)) {
+    /** Whether the same batch has been the oldest for a second. A leader that works through a long queue has lost nothing, and has enough to do. */
+    private boolean isStuck(List<OpenedBatch> waiting, long now) {
+        String first = waiting.isEmpty() ? "" : waiting.getFirst().batchId();
+        if (!first.equals(oldest)) {
+            oldest = first;
+            oldestSince = now;
+        }
+        return PeerQuestions.isPast(now, oldestSince, OFFER_MILLIS);
+    }
+
+    private boolean isDue(String batchId, long now, boolean stuck) {
+        Long sent = offered.get(batchId);
+        if (sent != null && !(stuck && PeerQuestions.isPast(now, sent, OFFER_MILLIS))) {
             return false;
         }
         offered.put(batchId, now);

@@ -47,12 +47,14 @@ final class BatchIntake {
         }
         OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
         long now = clock.millis();
-        if (isKnown(batch)) {
+        if (isWaiting(batch)) {
             return new Submission.Accepted(firstReceipt(batch, now));
         }
         Optional<Refusal> refusal = outcomes.refusal(batch.batchId(), now).or(() -> early(batch, now));
         if (refusal.isPresent()) {
-            return new Submission.Refused(refusal.get());
+            return isFinal(batch)
+                    ? new Submission.Accepted(firstReceipt(batch, now))
+                    : new Submission.Refused(refusal.get());
         }
         Receipt receipt = firstReceipt(batch, now);
         Optional<String> full = enqueue(batch);
@@ -77,34 +79,40 @@ final class BatchIntake {
         }
         OpenedBatch batch = ((OpenedBatch.Opened) opening).batch();
         long now = clock.millis();
-        if (isKnown(batch)) {
+        if (isWaiting(batch)) {
             return Optional.empty();
         }
-        Optional<Refusal> refusal = outcomes.refusal(batch.batchId(), now);
-        if (refusal.isPresent()) {
+        Optional<Refusal> remembered = outcomes.refusal(batch.batchId(), now);
+        if (remembered.isPresent()) {
             outcomes.forget(batch.batchId());
-            return refusal;
         }
-        Optional<Refusal> early = early(batch, now);
-        if (early.isEmpty()) {
+        Optional<Refusal> refusal = remembered.or(() -> early(batch, now));
+        if (refusal.isEmpty()) {
             // If the pool is full, the other node keeps the batch and offers it again.
             enqueue(batch);
         }
-        return early;
+        return refusal.filter(r -> !isFinal(batch));
     }
 
-    /** Returns why there is no room. A batch that became final while it was checked is taken out again, because no later block would do that. */
+    /**
+     * Returns why there is no room. A final batch is taken out again, because no later block would do that. The store is asked last, since the
+     * batch may have become final while it was checked.
+     */
     private Optional<String> enqueue(OpenedBatch batch) {
         Optional<String> full = pool.offer(batch);
-        if (store.batch(batch.batchId()).isPresent()) {
+        if (isFinal(batch)) {
             pool.remove(batch.batchId());
+            return Optional.empty();
         }
         return full;
     }
 
-    private boolean isKnown(OpenedBatch batch) {
-        return pool.get(batch.batchId()).isPresent()
-                || store.batch(batch.batchId()).isPresent();
+    private boolean isWaiting(OpenedBatch batch) {
+        return pool.get(batch.batchId()).isPresent();
+    }
+
+    private boolean isFinal(OpenedBatch batch) {
+        return store.batch(batch.batchId()).isPresent();
     }
 
     /** Repeated submissions get the first receipt; receipts are not stored, so a restart leads to a new one. */

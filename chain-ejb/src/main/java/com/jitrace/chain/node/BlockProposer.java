@@ -3,6 +3,7 @@ package com.jitrace.chain.node;
 import com.jitrace.chain.block.BlockBuilder;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.block.Tip;
+import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.ledger.InForce;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.node.propose.Ordering;
@@ -218,18 +219,20 @@ final class BlockProposer implements Runnable {
 
     private void fill(BlockBuilder draft) {
         for (OpenedBatch batch : pool.candidates()) {
-            if (store.batch(batch.batchId()).isPresent()) {
-                pool.remove(batch.batchId());
-                continue;
-            }
             BlockBuilder.Addition addition = draft.add(batch);
             if (addition instanceof BlockBuilder.Full) {
                 return;
             } else if (addition instanceof BlockBuilder.Rejected rejected) {
-                outcomes.refuse(
-                        batch.batchId(), rejected.refusal(), batch.header().notAfter());
-                pool.remove(batch.batchId());
+                drop(batch, rejected.refusal());
             }
         }
+    }
+
+    /** The ledger also rejects a batch that is final already, for its used nonce or its age. That is no refusal. */
+    private void drop(OpenedBatch batch, Refusal refusal) {
+        if (store.batch(batch.batchId()).isEmpty()) {
+            outcomes.refuse(batch.batchId(), refusal, batch.header().notAfter());
+        }
+        pool.remove(batch.batchId());
     }
 }

@@ -2,12 +2,15 @@ package com.jitrace.chain.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.ledger.Ledger;
 import com.jitrace.chain.node.propose.Outcomes;
 import com.jitrace.chain.node.propose.Pool;
 import com.jitrace.chain.signing.OpenedBatch;
 import com.jitrace.chain.signing.SignedBatch;
 import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How batches reach the leader. */
@@ -30,6 +33,46 @@ class OfferTest extends Cluster {
         turns(30);
         assertThat(isFinal("v3", lost)).isTrue();
         assertThat(isFinal("v3", behind)).isTrue();
+    }
+
+    @Test
+    void batchesAreSentAgainOnlyWhenTheOldestMakesNoProgress() throws InterruptedException {
+        turns(5);
+        cut.add("v1");
+        List<SignedBatch> batches = Stream.of("brand", "shop", "carrier", "supplier", "repairer", "market")
+                .map(name -> submitted("v2", name))
+                .toList();
+        cut.clear();
+
+        for (SignedBatch batch : batches.subList(0, 4)) {
+            member("v1").node().submit(batch);
+            turns(5);
+            assertThat(isFinal("v2", batch)).isTrue();
+        }
+        assertThat(offeredTo("v1")).isEqualTo(batches);
+
+        turns(12);
+        assertThat(offered).contains(new Offered("v1", batches.subList(4, 6)));
+        assertThat(isFinal("v2", batches.getLast())).isTrue();
+    }
+
+    @Test
+    void aFinalBatchIsAcceptedAgainBeforeAndAfterItsTimeAndDoesNotWait() throws InterruptedException {
+        turns(5);
+        SignedBatch batch = submitted("v2", "brand");
+        turns(5);
+        Member follower = member("v2");
+        Node.Parts parts = new Node.Parts(
+                genesis, follower.node().identity(), follower.blocks, follower.state, follower, follower, follower);
+        Pool pool = new Pool();
+        BatchIntake intake = new BatchIntake(parts, new Ledger(OpenedBatch::signedBy), pool, new Outcomes());
+
+        for (long later : List.of(0L, 3_600_000L)) {
+            now += later;
+            assertThat(intake.submit(batch)).isInstanceOf(Submission.Accepted.class);
+            assertThat(intake.offered(batch)).isEmpty();
+            assertThat(pool.waiting()).isEmpty();
+        }
     }
 
     @Test
