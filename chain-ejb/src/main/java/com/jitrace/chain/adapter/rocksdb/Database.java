@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -67,7 +68,8 @@ final class Database implements AutoCloseable {
                 .setCreateIfMissing(true)
                 .setWriteBufferSize(BUFFER_BYTES)
                 .setKeepLogFileNum(2)
-                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                // the files of the first level are soon written again
+                .setCompressionPerLevel(List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
                 .setLevel0FileNumCompactionTrigger(FILES_BEFORE_COMPACTION)
                 // most look-ups are for absent keys: a new batch, an unused nonce
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE)

@@ -29,6 +29,8 @@ import org.rocksdb.RocksIterator;
 public final class RocksState implements StateStore {
     private static final int RECENT_VALUES_MAX = 10_000;
     private static final int RECENT_NODES_MAX = 50_000;
+    /** Most item nodes are lower. They are seldom read soon after a write, and the garbage collector would copy each cached one several times. */
+    private static final int CACHED_ITEM_HEIGHT_MIN = 3;
 
     private final Database database;
     private final StateWriter writer;
@@ -108,14 +110,26 @@ public final class RocksState implements StateStore {
 
         @Override
         public ItemTree.Node node(ItemTree.Place place) {
-            return items.get(place, p -> Optional.of(below.node(p))).orElseThrow();
+            return isCached(place)
+                    ? items.get(place, p -> Optional.of(below.node(p))).orElseThrow()
+                    : below.node(place);
         }
+    }
+
+    private static boolean isCached(ItemTree.Place place) {
+        return place.height() >= CACHED_ITEM_HEIGHT_MIN;
     }
 
     private void remember(Trees changes) {
         values.written(changes.values());
         nodes.written(changes.nodes());
-        items.written(changes.items());
+        Map<ItemTree.Place, ItemTree.Node> upper = new HashMap<>();
+        changes.items().forEach((place, node) -> {
+            if (isCached(place)) {
+                upper.put(place, node);
+            }
+        });
+        items.written(upper);
     }
 
     @Override

@@ -80,7 +80,6 @@ final class StateWriter {
         put(batch, changes.items(), Keys::item, Records::item);
     }
 
-    /** One small loop for all kinds: with a loop for each in one method, the JVM spends seconds on compiling that method again and again. */
     private static <K, V> void put(
             WriteBatch batch, Map<K, V> entries, Function<K, byte[]> key, Function<V, byte[]> value)
             throws RocksDBException {
