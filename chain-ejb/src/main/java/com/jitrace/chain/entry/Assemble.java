@@ -15,6 +15,6 @@ public record Assemble(ItemName item, Parts parts, Details details) implements B
     }
 
     static Assemble read(Fields f) {
-        return new Assemble(ItemName.parse(f.text("item", t -> t)), Parts.read(f), Details.read(f));
+        return new Assemble(ItemName.parse(f.text("item")), Parts.read(f), Details.read(f));
     }
 }

@@ -56,15 +56,15 @@ public record BatchHeader(
         }
         Fields fields = new Fields(CanonicalJson.parse(leaf));
         BatchHeader header = new BatchHeader(
-                fields.id("author"),
-                fields.hash("chain"),
+                fields.text("author"),
+                fields.text("chain"),
                 (int) fields.whole("count", 1, Limits.BATCH_ENTRIES_MAX),
-                fields.id("key"),
-                fields.id("n"),
+                fields.text("key"),
+                fields.text("n"),
                 fields.time("notAfter"),
-                fields.hash("root"),
-                fields.text("sig", Form::sig));
-        if (!fields.text("t", t -> t).equals(TYPE)) {
+                fields.text("root"),
+                fields.text("sig"));
+        if (!fields.text("t").equals(TYPE)) {
             throw Malformed.form("not a batch leaf");
         }
         fields.end();

@@ -19,7 +19,7 @@ public record BatchItems(String batch, Ranges ranges) {
         List<BatchItems> items = new ArrayList<>();
         for (CanonicalJson object : objects) {
             Fields fields = new Fields(object);
-            items.add(new BatchItems(fields.text("b", Form::ref), Ranges.parse(fields.text("r", t -> t))));
+            items.add(new BatchItems(fields.text("b", Form::ref), Ranges.parse(fields.text("r"))));
             fields.end();
         }
         return checked(items);

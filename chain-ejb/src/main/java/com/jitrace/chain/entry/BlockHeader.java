@@ -63,7 +63,7 @@ public record BlockHeader(
                 fields.hash("set"),
                 fields.hash("state"),
                 fields.time("time"));
-        if (!fields.text("t", t -> t).equals(TYPE)) {
+        if (!fields.text("t").equals(TYPE)) {
             throw Malformed.form("not a block leaf");
         }
         fields.end();

@@ -48,7 +48,7 @@ public record Claim(ItemName item, Optional<String> auth, String k, String sig) 
 
     static Claim read(Fields f) {
         return new Claim(
-                ItemName.parse(f.text("item", t -> t)),
+                ItemName.parse(f.text("item")),
                 f.optional("auth", Form::id),
                 f.text("k", Form::pub),
                 f.text("sig", Form::sig));

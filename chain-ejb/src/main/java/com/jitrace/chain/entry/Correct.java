@@ -25,6 +25,6 @@ public record Correct(Goods goods, EntryName entry, Details details) implements 
     }
 
     static Correct read(Fields f) {
-        return new Correct(Goods.read(f), EntryName.parse(f.text("entry", t -> t)), Details.read(f));
+        return new Correct(Goods.read(f), EntryName.parse(f.text("entry")), Details.read(f));
     }
 }

@@ -15,6 +15,6 @@ public record Disassemble(ItemName item, Parts parts, Details details) implement
     }
 
     static Disassemble read(Fields f) {
-        return new Disassemble(ItemName.parse(f.text("item", t -> t)), Parts.read(f), Details.read(f));
+        return new Disassemble(ItemName.parse(f.text("item")), Parts.read(f), Details.read(f));
     }
 }

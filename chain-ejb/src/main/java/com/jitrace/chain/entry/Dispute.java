@@ -29,6 +29,6 @@ public record Dispute(Kind kind, ItemName item) implements Ownership {
     }
 
     static Dispute read(Kind kind, Fields f) {
-        return new Dispute(kind, ItemName.parse(f.text("item", t -> t)));
+        return new Dispute(kind, ItemName.parse(f.text("item")));
     }
 }

@@ -28,7 +28,7 @@ public record Entry(String nonce, int place, Statement statement) {
             throw Malformed.limit("a leaf of " + leaf.length + " bytes");
         }
         Fields fields = new Fields(CanonicalJson.parse(leaf));
-        String type = fields.text("t", t -> t);
+        String type = fields.text("t");
         Entry entry = new Entry(
                 fields.id("n"),
                 (int) fields.whole("i", 0, Limits.BATCH_ENTRIES_MAX - 1L),

@@ -22,8 +22,8 @@ public record Evidence(String vkey, Exhibit first, Exhibit second) implements St
 
         static Exhibit read(CanonicalJson object) {
             Fields f = new Fields(object);
-            Exhibit exhibit = new Exhibit(
-                    f.text("note", t -> t), f.optionalObject("block").map(BlockLeaf::read));
+            Exhibit exhibit =
+                    new Exhibit(f.text("note"), f.optionalObject("block").map(BlockLeaf::read));
             f.end();
             return exhibit;
         }
@@ -50,7 +50,7 @@ public record Evidence(String vkey, Exhibit first, Exhibit second) implements St
 
         static BlockLeaf read(CanonicalJson object) {
             Fields f = new Fields(object);
-            BlockLeaf leaf = new BlockLeaf(f.text("leaf", t -> t), f.time("index"), f.text("path", t -> t));
+            BlockLeaf leaf = new BlockLeaf(f.text("leaf"), f.time("index"), f.text("path"));
             f.end();
             return leaf;
         }

@@ -33,6 +33,11 @@ final class Fields {
         return optional(name, form).orElseThrow(() -> missing(name));
     }
 
+    /** A text whose form the caller checks. */
+    String text(String name) {
+        return text(name, UnaryOperator.identity());
+    }
+
     String id(String name) {
         return text(name, Form::id);
     }

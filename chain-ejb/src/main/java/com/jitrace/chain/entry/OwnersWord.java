@@ -56,6 +56,6 @@ public record OwnersWord(Kind kind, ItemName item, String sig) implements Owners
     }
 
     static OwnersWord read(Kind kind, Fields f) {
-        return new OwnersWord(kind, ItemName.parse(f.text("item", t -> t)), f.text("sig", Form::sig));
+        return new OwnersWord(kind, ItemName.parse(f.text("item")), f.text("sig", Form::sig));
     }
 }

@@ -40,6 +40,6 @@ public record Recovery(ItemName item, String k, String sig) implements Ownership
     }
 
     static Recovery read(Fields f) {
-        return new Recovery(ItemName.parse(f.text("item", t -> t)), f.text("k", Form::pub), f.text("sig", Form::sig));
+        return new Recovery(ItemName.parse(f.text("item")), f.text("k", Form::pub), f.text("sig", Form::sig));
     }
 }

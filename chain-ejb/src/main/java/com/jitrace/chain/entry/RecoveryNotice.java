@@ -28,6 +28,6 @@ public record RecoveryNotice(ItemName item, String k, Optional<String> doc) impl
 
     static RecoveryNotice read(Fields f) {
         return new RecoveryNotice(
-                ItemName.parse(f.text("item", t -> t)), f.text("k", Form::pub), f.optional("doc", Form::hash));
+                ItemName.parse(f.text("item")), f.text("k", Form::pub), f.optional("doc", Form::hash));
     }
 }

@@ -67,7 +67,7 @@ public record Stock(String lot, Flow flow, long qty, Optional<String> to, Detail
     static Stock read(Fields f) {
         return new Stock(
                 f.id("lot"),
-                Flow.read(f.text("flow", t -> t)),
+                Flow.read(f.text("flow")),
                 f.whole("qty", 1, Limits.NUMBER_MAX),
                 f.optional("to", Form::id),
                 Details.read(f));

@@ -95,7 +95,7 @@ public record Transfer(ItemName item, String k, Offer offer, Accept accept) impl
         Fields offer = new Fields(f.object("offer"));
         Fields accept = new Fields(f.object("accept"));
         Transfer transfer = new Transfer(
-                ItemName.parse(f.text("item", t -> t)),
+                ItemName.parse(f.text("item")),
                 f.text("k", Form::pub),
                 new Offer(offer.text("invite", Form::pub), offer.time("notAfter"), offer.text("sig", Form::sig)),
                 new Accept(accept.text("invite", Form::sig), accept.text("k", Form::sig)));
