@@ -17,11 +17,11 @@ import java.util.function.ToDoubleFunction;
 final class Beside {
     static final long WAIT_MILLIS_MAX = 120_000;
 
-    private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warmUp", 4);
-    private static final int ROUNDS = Integer.getInteger("bench.rounds", 10);
+    private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warmUp", 6);
+    private static final int ROUNDS = Integer.getInteger("bench.rounds", 30);
 
     private enum Work {
-        BLOCK("a block with one event", "singly", 70, 1),
+        BLOCK("a block with one event", "singly", 30, 1),
         ALONE("an event signed alone", "all", 1_000, 1),
         HUNDRED("an event in batches of 100", "all", 100, 100);
 
@@ -104,20 +104,26 @@ final class Beside {
 
     private static void print(Case measured, List<Round> rounds) {
         double[] byClock = sorted(rounds, r -> r.own.elapsed / r.other.elapsed);
+        int outside = outsideTheInterval(byClock.length);
         System.out.printf(
-                "beside, %s: by the clock other %,.0f µs, this %,.0f µs, ratio %.2f (%.2f to %.2f); processor time other %,.0f µs, this %,.0f µs,"
-                        + " ratio %.2f, with the JVM's compilers %.2f (medians of %d rounds)%n",
+                "beside, %s: by the clock other %,.0f µs, this %,.0f µs, ratio %.2f (95 %% interval %.2f to %.2f); processor time other %,.0f µs,"
+                        + " this %,.0f µs, ratio %.2f, with the JVM's compilers %.2f (medians of %d rounds)%n",
                 measured,
                 median(rounds, r -> r.other.elapsed),
                 median(rounds, r -> r.own.elapsed),
                 median(rounds, r -> r.own.elapsed / r.other.elapsed),
-                byClock[0],
-                byClock[byClock.length - 1],
+                byClock[outside],
+                byClock[byClock.length - 1 - outside],
                 median(rounds, r -> r.other.withoutCompilers),
                 median(rounds, r -> r.own.withoutCompilers),
                 median(rounds, r -> r.own.withoutCompilers / r.other.withoutCompilers),
                 median(rounds, r -> r.own.all / r.other.all),
                 rounds.size());
+    }
+
+    /** How many of the sorted values lie on each side of the median's 95 % confidence interval, by the sign test. */
+    private static int outsideTheInterval(int values) {
+        return (int) Math.max(0, Math.round((values - 1.96 * Math.sqrt(values)) / 2) - 1);
     }
 
     private static double[] sorted(List<Round> rounds, ToDoubleFunction<Round> value) {
