@@ -73,12 +73,13 @@ final class RaftSetup {
     }
 
     /**
-     * Whether there are no Raft files to recover. A start that was killed may leave a folder without Raft's metadata. Ratis can neither recover nor
-     * format it, so it is moved aside.
+     * Whether there are no Raft files to recover. A start that was killed may leave a folder without Raft's metadata, and on a full disk Ratis
+     * replaces that file with an empty one. Ratis can neither recover nor format such a folder, so it is moved aside.
      */
     private static boolean isFresh(Path folder, String group) throws IOException {
         Path own = folder.resolve(group);
-        if (Files.exists(own.resolve("current/raft-meta"))) {
+        Path metadata = own.resolve("current/raft-meta");
+        if (Files.exists(metadata) && Files.size(metadata) > 0) {
             return false;
         }
         if (Files.exists(own)) {

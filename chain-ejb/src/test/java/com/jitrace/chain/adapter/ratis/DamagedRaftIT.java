@@ -81,6 +81,20 @@ class DamagedRaftIT {
         assertTroubledUntilMovedAside();
     }
 
+    /** Ratis leaves the file like this if it writes a new term on a full disk. */
+    @Test
+    void anEmptyNoteOfTermAndVoteNeedsNoOperator() throws Exception {
+        try (RatisOrdering ordering = started()) {
+            assertThat(orders(ordering)).isTrue();
+        }
+        Files.write(file("raft-meta$"), new byte[0]);
+        try (RatisOrdering again = started()) {
+            assertThat(again.trouble()).isEmpty();
+            assertThat(orders(again)).isTrue();
+        }
+        assertThat(home.resolve("ratis.unfinished.1")).isNotEmptyDirectory();
+    }
+
     @Test
     void aBitOfItsLogIsFlipped() throws Exception {
         try (RatisOrdering ordering = started()) {
