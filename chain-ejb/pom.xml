@@ -32,12 +32,13 @@
         <configuration><forkCount>2</forkCount><runOrder>alphabetical</runOrder></configuration>
         <executions>
           <execution>
-            <!-- the parent's execution; its goal "verify" judges the results of both -->
+            <!-- the parent's execution; its execution "results" judges both -->
             <id>default</id>
             <configuration><excludedGroups>!computing</excludedGroups></configuration>
           </execution>
           <execution>
             <id>real-nodes</id>
+            <phase>${withoutChecks}integration-test</phase>
             <goals><goal>integration-test</goal></goals>
             <configuration><excludedGroups>computing</excludedGroups></configuration>
           </execution>
@@ -49,7 +50,7 @@
         <executions>
           <execution>
             <id>last-results</id>
-            <phase>pre-integration-test</phase>
+            <phase>${withoutChecks}pre-integration-test</phase>
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
@@ -67,7 +68,6 @@
             <phase>package</phase>
             <goals><goal>jar</goal></goals>
             <configuration>
-              <finalName>chain</finalName>
               <classifier>alone</classifier>
               <archive><manifest><mainClass>com.jitrace.chain.cli.Main</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest>
                 <!-- for RocksDB; newer JDKs warn at each command otherwise -->
@@ -77,7 +77,7 @@
           <execution>
             <!-- a chain that lives in a test of the application -->
             <id>in-a-test</id>
-            <goals><goal>test-jar</goal></goals>
+            <phase>${withoutChecks}package</phase><goals><goal>test-jar</goal></goals>
             <configuration><includes><include>com/jitrace/chain/node/DirectOrdering.class</include><include>com/jitrace/chain/node/MemoryBlocks.class</include><include>com/jitrace/chain/node/SteppedNode.class</include></includes></configuration>
           </execution>
         </executions>

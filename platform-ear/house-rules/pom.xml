@@ -7,6 +7,7 @@
   <description>The architecture rules that every module's tests run: floor plan, signs, no cycles, no dumping grounds</description>
   <dependencies>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>compile</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
   </dependencies>
   <build>
     <finalName>house-rules</finalName>

@@ -6,6 +6,10 @@
   <packaging>pom</packaging>
   <name>Run</name>
   <description>./mvnw -Prun verify: the launcher, once what it starts is built</description>
+  <properties>
+    <!-- mvnw gives it -->
+    <sources.checksum>unknown</sources.checksum>
+  </properties>
   <dependencies>
     <dependency><groupId>com.jitrace</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
     <!-- against which the classes of packs are checked; the parent calls it "provided" -->
@@ -15,6 +19,18 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <!-- .mvn/restart.sh starts this build again with it, and with the same properties as below -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>class-path</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><includeScope>runtime</includeScope><outputFile>${project.build.directory}/class-path/${sources.checksum}</outputFile></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -4,7 +4,7 @@
   <property name="root" location="../.."/>
   <property name="files" location="target/sdk/files"/>
   <property name="template" location="target/sdk/template"/>
-  <property name="archives" location="target/classes/com/jitrace/sdk"/>
+  <property name="archives" location="target/${classes}/com/jitrace/sdk"/>
   <!-- fixed, so that the same sources give the same checksums -->
   <property name="time" value="2026-11-01T00:00:00"/>
 
@@ -22,7 +22,7 @@
       <local name="artifact"/>
       <property name="artifact" value="${files}/maven/com/jitrace/@{module}/${sdk.version}/@{module}-${sdk.version}"/>
       <copy file="src/poms/@{module}.xml" tofile="${artifact}.pom" encoding="UTF-8"><filterset refid="versions"/></copy>
-      <jar destfile="${artifact}.jar" basedir="../@{module}/target/classes" modificationtime="${time}">
+      <jar destfile="${artifact}.jar" basedir="../@{module}/target/${classes}" modificationtime="${time}">
         <metainf file="${root}/LICENSE"/>
       </jar>
       <jar destfile="${artifact}-sources.jar" basedir="../@{module}/src/main/java" modificationtime="${time}">
@@ -42,7 +42,7 @@
     <publish module="customization-testkit">
       <fileset dir="../customization-spi/src/test/java" includes="**/ProductContract.java"/>
     </publish>
-    <jar destfile="${files}/sign-packs.jar" basedir="target/classes" includes="**/*.class" modificationtime="${time}">
+    <jar destfile="${files}/sign-packs.jar" basedir="target/${classes}" includes="**/*.class" modificationtime="${time}">
       <manifest><attribute name="Main-Class" value="com.jitrace.sdk.SignPacks"/></manifest>
       <metainf file="${root}/LICENSE"/>
     </jar>
@@ -59,8 +59,8 @@
     <copy todir="${template}">
       <fileset dir="${root}" includes="mvnw,.mvn/jdk.sh,.mvn/wrapper/maven-wrapper.properties"/>
     </copy>
-    <!-- the tests of a pack need no database -->
-    <replaceregexp file="${template}/mvnw" match=".*/database\.sh.*\n" replace="" encoding="UTF-8"/>
+    <!-- a pack needs no database, and has no product to start -->
+    <replaceregexp file="${template}/mvnw" match=".*/(database|restart)\.sh.*\n" replace="" flags="g" encoding="UTF-8"/>
   </target>
 
   <target name="archives" depends="clean,files,template">
