@@ -3,21 +3,24 @@ package com.jitrace.launcher.process;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Polls a condition until a time limit. */
+/** Polls a condition until a time limit; less often the longer it waits, because polling takes processor time from the awaited work. */
 public final class Deadline {
-    private static final long LOOK_EVERY_MILLIS = 50;
+    private static final long PAUSE_MILLIS_MIN = 50;
+    private static final long PAUSE_MILLIS_MAX = 300;
 
     private Deadline() {}
 
     /** Returns true as soon as the condition holds, false if the time is over or the thread is interrupted. */
     public static boolean await(Duration longest, BooleanSupplier condition) {
-        long end = System.nanoTime() + longest.toNanos();
+        long begun = System.nanoTime();
+        long end = begun + longest.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end >= 0) {
                 return false;
             }
             try {
-                Thread.sleep(LOOK_EVERY_MILLIS);
+                long waitedMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
+                Thread.sleep(Math.clamp(waitedMillis / 8, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;
