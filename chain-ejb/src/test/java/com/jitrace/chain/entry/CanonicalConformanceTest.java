@@ -2,8 +2,8 @@ package com.jitrace.chain.entry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +19,8 @@ class CanonicalConformanceTest {
 
     @Test
     void otherPeoplesCanonicalFormsAreOurs() throws IOException {
-        Path data = Path.of(
-                System.getProperty("jitrace.root", ".."),
-                "../shared/conformance/cyberphone+json-canonicalization/testdata");
-        assumeTrue(Files.isDirectory(data), () -> "conformance data not present: " + data);
+        Path data = OutsideData.path("conformance/cyberphone+json-canonicalization/testdata");
+        OutsideData.require(data);
         int equal = 0;
         int refused = 0;
         try (Stream<Path> files = Files.list(data.resolve("output"))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.jitrace.chain.proof.LooseJsonReader;
+import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,12 +80,8 @@ class JsonTest {
     /** Files of RFC 8785's author; those with fractions or null are outside the chain's JSON. */
     @Test
     void otherPeoplesCanonicalFilesAreReadAndWrittenTheSame() throws IOException {
-        Path folder = Path.of(
-                System.getProperty("jitrace.root", ".."),
-                "../shared/conformance/cyberphone+json-canonicalization/testdata/output");
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
+        Path folder = OutsideData.path("conformance/cyberphone+json-canonicalization/testdata/output");
+        OutsideData.require(folder);
         int same = 0;
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.sorted().toList()) {

@@ -1,8 +1,8 @@
 package com.jitrace.chain.merkle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,10 +48,8 @@ class LogTreeTest {
     /** Valid and invalid inclusion proofs from another project's test data. */
     @Test
     void otherPeoplesInclusionProofsAreJudgedAlike() throws IOException {
-        Path folder = Path.of(
-                System.getProperty("jitrace.root", ".."),
-                "../shared/conformance/transparency-dev+merkle/testdata/inclusion");
-        assumeTrue(Files.isDirectory(folder), () -> "conformance data not present: " + folder);
+        Path folder = OutsideData.path("conformance/transparency-dev+merkle/testdata/inclusion");
+        OutsideData.require(folder);
         int cases = 0;
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :

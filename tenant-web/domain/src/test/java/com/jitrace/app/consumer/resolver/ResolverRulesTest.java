@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.resolver;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The page about resolver rules must have every rule, and name only tests that exist. */
 class ResolverRulesTest {
     private static final Path PAGE = Path.of("../../docs/spec/resolver.md");
-    private static final Path SUITE =
-            Path.of(System.getProperty("jitrace.root", ".."), "../shared/conformance/gs1+GS1DL-resolver-testsuite");
+    private static final Path SUITE = OutsideData.path("conformance/gs1+GS1DL-resolver-testsuite");
     private static final Pattern NAMED = Pattern.compile("`([a-z][A-Za-z0-9]+)`");
     private static final List<Path> TESTS = List.of(
             Path.of("../../platform-ear/acceptance/src/test/java/com/jitrace/acceptance/ResolverIT.java"),
@@ -44,7 +43,7 @@ class ResolverRulesTest {
 
     @Test
     void everyRuleOfTheSuiteHasItsResult() throws IOException {
-        assumeTrue(Files.isDirectory(SUITE), () -> "conformance data not present: " + SUITE);
+        OutsideData.require(SUITE);
         Set<String> rules = new LinkedHashSet<>();
         for (String file : List.of("ConformantResolver1_0.txt", "Conformance1_2.txt")) {
             Files.readAllLines(SUITE.resolve(file)).stream()

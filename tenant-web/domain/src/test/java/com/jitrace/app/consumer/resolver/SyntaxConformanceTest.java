@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.resolver;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.jitrace.app.consumer.resolver.ElementString.Element;
+import com.jitrace.rules.OutsideData;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks against test vectors and tables of GS1 and others, if they are beside the checkout. */
 class SyntaxConformanceTest {
-    private static final Path FOLDER = Path.of(System.getProperty("jitrace.root", ".."), "../shared/conformance");
+    private static final Path FOLDER = OutsideData.path("conformance");
     private static final Path VECTORS = FOLDER.resolve("gs1+gs1-syntax-engine/extracted/gs1-ai-dl-vectors.sample.json");
     private static final Path DICTIONARY = FOLDER.resolve("gs1+gs1-syntax-dictionary/gs1-syntax-dictionary.txt");
     private static final Path TRANSLATOR =
@@ -38,7 +38,7 @@ class SyntaxConformanceTest {
 
     @BeforeAll
     static void areThere() {
-        assumeTrue(Files.isRegularFile(VECTORS), () -> "conformance data not present: " + FOLDER);
+        OutsideData.require(VECTORS);
     }
 
     /** A function that reads a vector or refuses it. */

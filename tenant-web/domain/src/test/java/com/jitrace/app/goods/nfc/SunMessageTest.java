@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.nfc;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.rules.OutsideData;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -51,10 +51,8 @@ class SunMessageTest {
 
     @Test
     void thePublishedVectorsOpen() throws IOException {
-        Path file = Path.of(
-                System.getProperty("jitrace.root"),
-                "../shared/conformance/nfc-developer+sdm-backend/extracted/sun-vectors.sample.json");
-        assumeTrue(Files.exists(file), "the published vectors are not here");
+        Path file = OutsideData.path("conformance/nfc-developer+sdm-backend/extracted/sun-vectors.sample.json");
+        OutsideData.require(file);
         try (JsonReader reader = Json.createReader(Files.newBufferedReader(file))) {
             assertThat(reader.readObject().getJsonArray("cases").getValuesAs(JsonObject.class))
                     .isNotEmpty()

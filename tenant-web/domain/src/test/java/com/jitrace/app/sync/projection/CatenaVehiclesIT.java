@@ -26,6 +26,7 @@ import com.jitrace.chain.gateway.CertifiedBlock;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
+import com.jitrace.rules.OutsideData;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -42,7 +43,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,8 +51,8 @@ import org.junit.jupiter.api.Test;
  * several others, which the ledger would refuse, so the test begins at the projection.
  */
 class CatenaVehiclesIT {
-    private static final Path DATA = Path.of("../../..")
-            .resolve("shared/conformance/eclipse-tractusx+item-relationship-service/local/testing/testdata")
+    private static final Path DATA = OutsideData.path(
+                    "conformance/eclipse-tractusx+item-relationship-service/local/testing/testdata")
             .resolve("smallTestdata.json");
     private static final String CONTAINER = "https://catenax.io/schema/TestDataContainer/1.0.0";
     private static final String RELATION = "AssemblyPartRelationship";
@@ -74,7 +74,7 @@ class CatenaVehiclesIT {
 
     @Test
     void everyRelationIsFoundFromBothEnds() throws IOException {
-        Assumptions.assumeTrue(Files.exists(DATA), "the example is not beside the project");
+        OutsideData.require(DATA);
         read();
         ReadModel model = APPLICATION.the(ReadModel.class);
         build();

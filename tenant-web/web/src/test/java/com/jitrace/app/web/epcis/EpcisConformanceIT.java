@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.rules.OutsideData;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -31,21 +32,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /** Each EPCIS document of the conformance data is captured and comes back equal, or is refused with its rule. */
 class EpcisConformanceIT {
-    private static final Path FOLDER = Path.of(System.getProperty("jitrace.root", ".."), "../shared/conformance");
+    private static final Path FOLDER = OutsideData.path("conformance");
     private static final Pattern DOCUMENT = Pattern.compile(
             "\"(type|isA)\"\\s*:\\s*\"(EPCIS(Query)?Document|\\w+Event)\"|<(\\w+:)?(EPCIS\\w*Document|\\w+Event)[\\s>]");
     private static final int EQUAL_MIN = 155;
 
     @Test
     void eachDocumentComesBackEqualOrIsRefusedWithItsRule() throws Exception {
-        Assumptions.assumeTrue(Files.exists(FOLDER));
+        OutsideData.require(FOLDER);
         TestBrand brand = TestBrand.fresh("Conforming");
         TestEpcis epcis = new TestEpcis(brand.admin);
         Schema ofGs1 = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)

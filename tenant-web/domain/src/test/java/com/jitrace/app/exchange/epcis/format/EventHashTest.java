@@ -2,21 +2,20 @@ package com.jitrace.app.exchange.epcis.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.OutsideData;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EventHashTest {
-    private static final Path EXAMPLES = Path.of(
-            System.getProperty("jitrace.root", ".."),
-            "../shared/conformance/RalphTro+epcis-event-hash-generator/tests/examples");
+    private static final Path EXAMPLES =
+            OutsideData.path("conformance/RalphTro+epcis-event-hash-generator/tests/examples");
 
     /** The hashes are those of tests/examples/expected/CBV2.0 in github.com/RalphTro/epcis-event-hash-generator, as revised in 2026. */
     @ParameterizedTest
@@ -31,7 +30,7 @@ class EventHashTest {
                 "epcisDocWithAllGS1Keys.jsonld, 40744f32beff53a4bf5bb5956d465cb52de5bbcc9f131409d8efb903b04d9351"
     })
     void theHashIsThatOfTheReference(String file, String hash) throws IOException {
-        Assumptions.assumeTrue(Files.exists(EXAMPLES));
+        OutsideData.require(EXAMPLES);
         EpcisDocument document =
                 EpcisDocument.read(new ByteArrayInputStream(Files.readAllBytes(EXAMPLES.resolve(file))));
         assertThat(document.faults()).isEmpty();

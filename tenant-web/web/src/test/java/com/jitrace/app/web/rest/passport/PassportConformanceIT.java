@@ -3,7 +3,6 @@ package com.jitrace.app.web.rest.passport;
 import static com.jitrace.app.web.rest.passport.TestBatteries.TYPE;
 import static com.jitrace.app.web.testing.ApiClient.VISITOR;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.table.TextEncoding;
@@ -12,6 +11,7 @@ import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
+import com.jitrace.rules.OutsideData;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -33,16 +33,14 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Passports against OpenEPCIS's description of EN 18222, its battery schema and examples, and its list of the Commission's data points. */
 class PassportConformanceIT {
-    private static final Path DATA = Path.of(
-            System.getProperty("jitrace.root", "../.."),
-            "../shared/conformance/openepcis+openepcis-dpp-ready/extensions");
+    private static final Path DATA = OutsideData.path("conformance/openepcis+openepcis-dpp-ready/extensions");
     private static final Path EXAMPLES = DATA.resolve("eu/battery/examples");
     private static final String SCHEMAS = "/components/schemas/";
     private static final TestBatteries MAKER = TestBatteries.fresh();
 
     @BeforeAll
     static void needsTheData() {
-        assumeTrue(Files.isDirectory(DATA), () -> "conformance data not present: " + DATA);
+        OutsideData.require(DATA);
     }
 
     private static Reply take(String document, String code) {
