@@ -10,6 +10,7 @@ import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.SeedFile;
 import com.jitrace.chain.wiring.Settings;
+import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,8 +31,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Measures one node or four validators with fsync, with batches signed in advance and the client's threads in the same process. Prints figures and
- * has no limits.
+ * Measures one node or four validators with fsync, with batches signed in advance and the client's threads in the same process. Each rate is judged
+ * as a share of this machine's rate of signature checks.
  */
 public final class Benchmark {
     private static final String BESIDE = "beside=";
@@ -118,9 +119,9 @@ public final class Benchmark {
             Benchmark benchmark = new Benchmark(council.home, council.first.node(), council::cpuNanos);
             benchmark.client.settle(benchmark.load.beginning());
             benchmark.throughput("four, warm-up", benchmark.load.stories(400, 100, 1));
-            benchmark.throughput("four, batches of 100", benchmark.load.stories(500, 100, 1));
+            benchmark.throughput("four, batches of 100", benchmark.load.stories(500, 100, 1), 0.2);
             benchmark.throughput("four, warm-up", benchmark.load.stories(6_000, 1, 1));
-            benchmark.throughput("four, batches of 1", benchmark.load.stories(10_000, 1, 1));
+            benchmark.throughput("four, batches of 1", benchmark.load.stories(10_000, 1, 1), 0.038);
             benchmark.latency("four, warm-up", 100, 120);
             for (int perSecond : new int[] {100, 500}) {
                 benchmark.latency("four, warm-up", perSecond, 6);
@@ -139,14 +140,14 @@ public final class Benchmark {
     private void throughputs(Set<String> wanted) throws Exception {
         if (wanted.contains("100")) {
             throughput("warm-up", load.stories(200, 100, 1));
-            throughput("batches of 100", load.stories(1_000, 100, 1));
+            throughput("batches of 100", load.stories(1_000, 100, 1), 0.8);
         }
         if (wanted.contains("10")) {
-            throughput("batches of 10", load.stories(3_000, 10, 1));
+            throughput("batches of 10", load.stories(3_000, 10, 1), 0.6);
         }
         if (wanted.contains("1")) {
             throughput("warm-up", load.stories(4_000, 1, 1));
-            throughput("batches of 1", load.stories(20_000, 1, 1));
+            throughput("batches of 1", load.stories(20_000, 1, 1), 0.22);
         }
         if (wanted.contains("latency")) {
             latency("warm-up", 500, 6);
@@ -174,6 +175,7 @@ public final class Benchmark {
                 cpu,
                 100 * verify.perSecond() / limit,
                 100 * cpu / verify.cpuMicros());
+        Ratio.atLeast("verify to signature checks, a second", verify.perSecond(), limit, 0.22);
     }
 
     /** Compares the cost of an event on a short chain and on a chain with a million entries. */
@@ -238,7 +240,16 @@ public final class Benchmark {
         }
     }
 
-    private void throughput(String name, List<SignedBatch> batches) throws Exception {
+    private void throughput(String name, List<SignedBatch> batches, double shareMin) throws Exception {
+        Ratio.atLeast(
+                name + " to signature checks, a second",
+                throughput(name, batches),
+                Limits.signatures(2).perSecond(),
+                shareMin);
+    }
+
+    /** Returns the events a second. */
+    private double throughput(String name, List<SignedBatch> batches) throws Exception {
         int entries = batches.stream().mapToInt(b -> b.entries().size()).sum();
         long blocks = node.head().height();
         long cpu = cpuNanos.getAsLong();
@@ -258,6 +269,7 @@ public final class Benchmark {
                 seconds,
                 (submitted - begin) / 1e9,
                 node.head().height() - blocks);
+        return entries / seconds;
     }
 
     private static long bytes(List<SignedBatch> batches) {

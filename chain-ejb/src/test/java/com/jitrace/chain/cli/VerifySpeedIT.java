@@ -13,6 +13,7 @@ import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.ledger.World;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.Settings;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,5 +76,6 @@ class VerifySpeedIT {
                 SALES,
                 seconds,
                 SALES / seconds);
+        ReferenceWork.atMost(jarAndArguments[0], seconds * 1e3, 520);
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.ReferenceWork;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,9 +24,7 @@ class GoodsUnderLoadIT {
     private static final int SCANS_PER_SECOND = 20;
     private static final int SCAN_SECONDS = 30;
     private static final int SCANNERS = 8;
-    private static final double P99_MILLIS_MAX = 900;
     private static final int SOLD = 10_000;
-    private static final long RECEIPT_MILLIS_MAX = 2_000;
 
     private static DemoSite site;
     private static Trade trade;
@@ -69,7 +68,7 @@ class GoodsUnderLoadIT {
                 percentile(millis, 90),
                 percentile(millis, 99),
                 percentile(millis, 100));
-        assertThat(percentile(millis, 99)).isLessThanOrEqualTo(P99_MILLIS_MAX);
+        ReferenceWork.atMost("p99 at the gate", percentile(millis, 99), 1.2);
     }
 
     /** Milliseconds since the part was due at the scanner, including waiting time for the scanner. */
@@ -91,6 +90,6 @@ class GoodsUnderLoadIT {
         long millis = (System.nanoTime() - asked) / 1_000_000;
         sales.forEach(trade.brand::awaitFinal);
         System.out.printf("receipt beside a sale of %,d scattered codes: final after %d ms%n", SOLD, millis);
-        assertThat(millis).isLessThanOrEqualTo(RECEIPT_MILLIS_MAX);
+        ReferenceWork.atMost("the receipt", (double) millis, 8);
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.acceptance;
 
 import com.jitrace.acceptance.load.Tills;
+import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,14 +37,17 @@ class OrganisationsLoadIT {
             grow(product);
         }
         // both at the end, when the archive of the server's classes is made
-        start(ORGANISATIONS + " organisations", home);
-        start("the demo's organisations", Running.newHome("few"));
+        double many = start(ORGANISATIONS + " organisations", home);
+        double few = start("the demo's organisations", Running.newHome("few"));
+        Ratio.atMost("starts with many and few organisations", many, few, 1.4);
     }
 
-    private static void start(String name, Path home) throws IOException {
+    /** Returns its milliseconds. */
+    private static double start(String name, Path home) throws IOException {
         try (MeasuredProduct product = new MeasuredProduct(home)) {
             MeasuredProduct.say(
                     "start with %s: %.1f s", name, product.startedIn().toMillis() / 1e3);
+            return (double) product.startedIn().toMillis();
         }
     }
 
@@ -54,7 +58,7 @@ class OrganisationsLoadIT {
                 Client.of(product.url(), "distributor"),
                 shop.tills(product).sell(SalesLoadIT.WARM_UP_TILLS, 1, WARM_UP).getLast());
         sellOneByOne("warm-up", product, shop, WARM_UP.multipliedBy(2));
-        sellOneByOne("a sale alone", product, shop, SELLING);
+        double few = sellOneByOne("a sale alone", product, shop, SELLING);
         addPartnersUpTo(product, ORGANISATIONS / 10);
         backUp(product);
         addPartnersUpTo(product, ORGANISATIONS);
@@ -62,10 +66,12 @@ class OrganisationsLoadIT {
         backUp(product);
         Thread.sleep(Math.max(
                 0, UNTIL_AT_REST.minusNanos(System.nanoTime() - lastUse).toMillis()));
-        MeasuredProduct.say(
-                "idle with %d organisations: %.1f %% of a core", count(product), 100 * product.shareOver(IDLE));
+        double idle = product.shareOver(IDLE);
+        MeasuredProduct.say("idle with %d organisations: %.1f %% of a core", count(product), 100 * idle);
         sellOneByOne("warm-up", product, shop, SELLING);
-        sellOneByOne("a sale alone", product, shop, SELLING);
+        double many = sellOneByOne("a sale alone", product, shop, SELLING);
+        Ratio.atMost("processor time of a sale with many and few organisations", many, few, 1.25);
+        Ratio.atMost("processor time of an idle second to that of a sale", idle, few, 0.15);
     }
 
     private static int count(MeasuredProduct product) {
@@ -105,7 +111,8 @@ class OrganisationsLoadIT {
                 count(product), product.databaseMegabytes(), product.backUp());
     }
 
-    private static void sellOneByOne(String name, MeasuredProduct product, MeasuredShop shop, Duration time)
+    /** Returns the processor seconds of a sale. */
+    private static double sellOneByOne(String name, MeasuredProduct product, MeasuredShop shop, Duration time)
             throws InterruptedException {
         Tills tills = shop.tills(product);
         Client distributor = Client.of(product.url(), "distributor");
@@ -124,5 +131,6 @@ class OrganisationsLoadIT {
         MeasuredProduct.say(
                 "%s with %d organisations: final and shown after %.0f ms (p50), %.1f ms of processor",
                 name, count(product), nanos.get(nanos.size() / 2) / 1e6, seconds * 1e3 / nanos.size());
+        return seconds / nanos.size();
     }
 }

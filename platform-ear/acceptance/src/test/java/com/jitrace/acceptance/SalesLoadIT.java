@@ -3,6 +3,8 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.load.Tills;
+import com.jitrace.rules.Ratio;
+import com.jitrace.rules.ReferenceWork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,21 +40,29 @@ class SalesLoadIT {
             List<Tills.Sale> first = shop.tills(product).sell(WARM_UP_TILLS, 1, WARM_UP);
             sold += first.size();
             round("warm-up", product, shop, 1, ROUND);
-            round("single", product, shop, 1, ROUND);
+            double single = round("single", product, shop, 1, ROUND);
+            ReferenceWork.atMost("1,000 single sales", 1e6 / single, 70);
             round("warm-up", product, shop, LARGE, BURST);
-            round("requests of 100", product, shop, LARGE, BURST);
+            double large = round("requests of 100", product, shop, LARGE, BURST);
+            Ratio.atLeast("sales in requests of 100 to single ones, a second", large, single, 3);
             if (STORED > 0) {
                 while (sold < STORED) {
                     round("filling", product, shop, LARGE, ROUND);
                 }
-                round("requests of 100", product, shop, LARGE, BURST);
+                Ratio.atLeast(
+                        "requests of 100 with many and few stored",
+                        round("requests of 100", product, shop, LARGE, BURST),
+                        large,
+                        0.55);
                 round("warm-up", product, shop, 1, ROUND);
-                round("single", product, shop, 1, ROUND);
+                Ratio.atLeast(
+                        "single sales with many and few stored", round("single", product, shop, 1, ROUND), single, 0.8);
             }
         }
     }
 
-    private void round(String name, MeasuredProduct product, MeasuredShop shop, int itemsPerRequest, Duration time)
+    /** Returns the final sales a second. */
+    private double round(String name, MeasuredProduct product, MeasuredShop shop, int itemsPerRequest, Duration time)
             throws InterruptedException {
         Tills tills = shop.tills(product);
         Client distributor = Client.of(product.url(), "distributor");
@@ -74,5 +84,6 @@ class SalesLoadIT {
                 (product.databaseSeconds() - database) * 1e3 / items);
         assertThat(distributor.text("/api/v1/submissions")).doesNotContain("REFUSED");
         sold += items;
+        return items / seconds;
     }
 }

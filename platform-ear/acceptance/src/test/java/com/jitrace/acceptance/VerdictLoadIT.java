@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.load.Load;
 import com.jitrace.acceptance.load.Question;
 import com.jitrace.launcher.plugins.PackJar;
+import com.jitrace.rules.Ratio;
+import com.jitrace.rules.ReferenceWork;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
@@ -97,8 +99,15 @@ class VerdictLoadIT {
             });
             assertThat(measured.get("even.answers")).isEqualTo(String.valueOf(PER_SECOND * SECONDS));
 
-            assertThat(number(measured, "most.empty")).isPositive();
+            judge(measured);
         }
+    }
+
+    private static void judge(Map<String, String> measured) {
+        double empty = number(measured, "most.empty");
+        Ratio.atLeast("verdicts to empty answers, a second", number(measured, "most.verdict"), empty, 0.15);
+        Ratio.atLeast("pages to empty answers, a second", number(measured, "most.page"), empty, 0.10);
+        ReferenceWork.atMost("p99 of verdicts at the even rate", number(measured, "even.p99"), 12);
     }
 
     private static List<Question> questions(String url) throws IOException {

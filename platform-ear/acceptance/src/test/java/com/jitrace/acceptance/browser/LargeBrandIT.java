@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.DemoSite;
+import com.jitrace.rules.ReferenceWork;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -33,8 +34,8 @@ import org.junit.jupiter.api.Test;
 class LargeBrandIT {
     private static final int VISITS = 21;
 
-    private static final int LIST_MILLIS_MAX = 200;
-    private static final int OVERVIEW_MILLIS_MAX = 1_000;
+    private static final double LIST_TIMES_MAX = 2;
+    private static final double OVERVIEW_TIMES_MAX = 4.5;
 
     /** Each page with words that it must show. */
     private static final String PAGES = """
@@ -90,7 +91,7 @@ class LargeBrandIT {
                             "/api/v1/stock?offset=4000",
                             lists -> lists.getAsJsonObject().getAsJsonArray("stock")))
                     .isEqualTo(stock + 1_000);
-            assertThat(slow(site, cookies)).isEmpty();
+            measure(site, cookies);
         }
     }
 
@@ -104,7 +105,7 @@ class LargeBrandIT {
     }
 
     /** The pages take turns, so that the warming of the server and the noise of the machine meet them alike. */
-    private static List<String> slow(DemoSite site, String cookies) throws IOException {
+    private static void measure(DemoSite site, String cookies) throws IOException {
         Map<String, List<Long>> times = new LinkedHashMap<>();
         for (int visit = 0; visit < VISITS; visit++) {
             for (String line : PAGES.lines().toList()) {
@@ -118,16 +119,14 @@ class LargeBrandIT {
                 assertThat(shown.contains(page[1])).as(line).isTrue();
             }
         }
-        List<String> slow = new ArrayList<>();
+
         times.forEach((page, millis) -> {
             long median = millis.stream().sorted().toList().get(VISITS / 2);
             System.out.println(
                     "large brand: " + page + ": median " + median + " ms, slowest " + Collections.max(millis));
-            if (median > (page.matches("(home|numbers).*") ? OVERVIEW_MILLIS_MAX : LIST_MILLIS_MAX)) {
-                slow.add(page);
-            }
+            ReferenceWork.atMost(
+                    page, (double) median, page.matches("(home|numbers).*") ? OVERVIEW_TIMES_MAX : LIST_TIMES_MAX);
         });
-        return slow;
     }
 
     private static void fill(DemoSite site, String product) throws IOException, SQLException {

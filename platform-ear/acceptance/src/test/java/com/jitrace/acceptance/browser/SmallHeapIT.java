@@ -6,7 +6,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.jitrace.acceptance.DemoSite;
-import com.jitrace.acceptance.TimeLimit;
+import com.jitrace.rules.ReferenceWork;
+import com.jitrace.rules.TestSize;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,7 +53,6 @@ class SmallHeapIT {
     private static final int DOSSIERS = 5;
     private static final int VIDEO_BYTES = 50_000_000;
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(120);
-    private static final long VERDICT_MILLIS_MAX = 1_000;
 
     /** As PrimeFaces makes it for a page; without one the page that says "busy" is not drawn. */
     private static final String NONCE =
@@ -89,7 +89,10 @@ class SmallHeapIT {
             assertThat(statuses.keySet()).as("answers").allMatch(status -> status < 500 || status == 503);
             moreFilesThanTheHeapHolds(site, key, clients);
             assertThat(site.started().server().process().alive()).isTrue();
-            TimeLimit.check("small-heap: the slowest verdict", millis.getLast(), VERDICT_MILLIS_MAX);
+            // in .ci/deep other tests share the machine
+            if (TestSize.isFull() && !System.getProperty("groups", "").startsWith("deep-")) {
+                ReferenceWork.atMost("the slowest verdict", (double) millis.getLast(), 10);
+            }
         }
     }
 

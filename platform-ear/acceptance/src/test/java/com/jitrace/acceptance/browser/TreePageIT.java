@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.DemoSite;
+import com.jitrace.rules.ReferenceWork;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -23,9 +24,6 @@ class TreePageIT {
     private static final int DELIVERY = 9_000;
     private static final int STOPS = 200;
     private static final int VISITS = 15;
-    private static final long PAINT_MILLIS_TARGET = 1_000;
-    /** The limit is wide because other processes share the machine. */
-    private static final long PAINT_MILLIS_MAX = 3_000;
 
     private static final String PAINT = "() => new Promise(done => new PerformanceObserver(list => list.getEntries()"
             + ".filter(one => one.name === 'first-contentful-paint').forEach(one => done(one.startTime)))"
@@ -127,7 +125,7 @@ class TreePageIT {
         Arrays.sort(millis);
         System.out.println("genealogy: the page " + way + " of " + of + " among " + RELATIONS + " relations: " + stops
                 + " stops, first paint the first time after " + first + " ms, median of " + VISITS + " visits "
-                + millis[VISITS / 2] + ", slowest " + millis[VISITS - 1] + " ms (target " + PAINT_MILLIS_TARGET + ")");
-        assertThat(millis[VISITS / 2]).isLessThanOrEqualTo(PAINT_MILLIS_MAX);
+                + millis[VISITS / 2] + ", slowest " + millis[VISITS - 1] + " ms");
+        ReferenceWork.atMost("the first paint", (double) millis[VISITS / 2], 4.7);
     }
 }

@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A brand with a million checks in a year (a tenth in the small size): what its pages read, its dry run, and the model of one check. */
 @Tag("benchmark")
@@ -36,13 +37,6 @@ class MillionChecksIT {
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Much checked");
     private static final int CHECKS = TestSize.of("checks.stored", 1_000_000, 100_000);
     private static final int ROUNDS = 5;
-    private static final long PAGE_MILLIS_MAX = 1_000;
-
-    /** Checked items are counted exactly, each once, so the time grows with the period. */
-    private static final long LONG_PERIOD_MILLIS_MAX = 10_000;
-
-    private static final long DRY_RUN_MILLIS_MAX = 30_000;
-    private static final long MODEL_NANOS_MAX = 200_000;
 
     private final ReadingChannels channels = APPLICATION.the(ReadingChannels.class);
     private final ListingAlerts alerts = APPLICATION.the(ListingAlerts.class);
@@ -59,25 +53,23 @@ class MillionChecksIT {
                         .texts(session));
     }
 
+    /** Checked items are counted exactly, each once, so the time grows with the period. */
     @ParameterizedTest
-    @ValueSource(ints = {ChannelFilter.USUAL_DAYS, 90, 365})
-    void thePageChannelsIsReadInTime(int days) {
+    @CsvSource({"30, 10", "90, 24", "365, 60"})
+    void thePageChannelsIsReadInTime(int days, double timesMax) {
         ChannelFilter filter = new ChannelFilter(days, "", "", "");
-        measure(
-                "channels, " + days + " days",
-                days == ChannelFilter.USUAL_DAYS ? PAGE_MILLIS_MAX : LONG_PERIOD_MILLIS_MAX,
-                () -> readChannels(filter));
+        measure("channels, " + days + " days", timesMax, () -> readChannels(filter));
     }
 
     @Test
     void itsFiltersAreReadInTime() {
         measure(
                 "channels, a product's year",
-                LONG_PERIOD_MILLIS_MAX,
+                17,
                 () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
         measure(
                 "channels, a partner's year",
-                LONG_PERIOD_MILLIS_MAX,
+                17,
                 () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
     }
 
@@ -99,13 +91,13 @@ class MillionChecksIT {
 
     @Test
     void alertsAreReadInTime() {
-        measure("alerts of the overview", PAGE_MILLIS_MAX, () -> {
+        measure("alerts of the overview", 0.4, () -> {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
         });
         AlertFilter searched = new AlertFilter(
                 true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
-        measure("page 90 of a search in the alerts", PAGE_MILLIS_MAX, () -> {
+        measure("page 90 of a search in the alerts", 1, () -> {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.all()).hasSize(YearOfChecks.PARTNERS);
             assertThat(alerts.page(searched, 90).rows()).isNotEmpty();
@@ -115,7 +107,7 @@ class MillionChecksIT {
     @Test
     void aDryRunEndsInTime() {
         ChoosingThresholds choosing = APPLICATION.the(ChoosingThresholds.class);
-        measure("dry run", DRY_RUN_MILLIS_MAX, () -> {
+        measure("dry run", 110, () -> {
             ThresholdDryRun run = choosing.dryRun(Thresholds.DEFAULT);
             assertThat(run.checkedItems()).isGreaterThan(CHECKS / 2);
             assertThat(run.alerts()).isPositive();
@@ -138,11 +130,10 @@ class MillionChecksIT {
             assertThat(score.level()).isEqualTo(Level.RED);
         }
         long nanos = (threads.getCurrentThreadCpuTime() - begin) / CHECKS;
-        System.out.printf("%,d checks, the model of one: %,d ns (limit %,d ns)%n", CHECKS, nanos, MODEL_NANOS_MAX);
-        assertThat(nanos).isLessThanOrEqualTo(MODEL_NANOS_MAX);
+        ReferenceWork.atMost("the model of 1,000 checks", nanos / 1e3, 0.025);
     }
 
-    private static void measure(String what, long millisMax, Runnable work) {
+    private static void measure(String what, double timesMax, Runnable work) {
         long[] millis = new long[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             millis[round] = BRAND.as(Role.BRAND_ADMIN, () -> {
@@ -154,8 +145,8 @@ class MillionChecksIT {
         long first = millis[0];
         Arrays.sort(millis);
         System.out.printf(
-                "%,d checks, %s: first %d ms, median %d ms, worst %d ms (limit %,d ms)%n",
-                CHECKS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1], millisMax);
-        assertThat(millis[ROUNDS / 2]).as(what).isLessThanOrEqualTo(millisMax);
+                "%,d checks, %s: first %d ms, median %d ms, worst %d ms%n",
+                CHECKS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1]);
+        ReferenceWork.atMost(what, (double) millis[ROUNDS / 2], timesMax);
     }
 }

@@ -16,6 +16,7 @@ import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.Scope;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ class LargeRecallIT {
     private static final Duration LATENCY = Duration.ofMillis(50);
 
     @Test
-    void verdictsSaySoInFiveSecondsAndEachOwnerHasOneMessageInAMinute() throws Exception {
+    void verdictsSaySoAndEachOwnerHasOneMessageInTime() throws Exception {
         TestChannel channel = released();
         List<TestOwner> owners = OwnerScenes.register(
                 channel, IntStream.range(0, OWNERS).mapToObj(i -> i * 10).toList());
@@ -74,8 +75,8 @@ class LargeRecallIT {
             }
             assertThat(messages.reach()).isEqualTo(new RecallReach(OWNERS, OWNERS, 0, 0, 0));
             assertThat(messages.service().connections()).isLessThan(OWNERS / 4);
-            assertThat(verdicts).isLessThanOrEqualTo(Duration.ofSeconds(5));
-            assertThat(sent).isLessThanOrEqualTo(Duration.ofMinutes(1));
+            ReferenceWork.atMost("the verdicts", (double) verdicts.toMillis(), 33);
+            ReferenceWork.atMost("the messages", (double) sent.toMillis(), 600);
         }
     }
 

@@ -9,6 +9,7 @@ import com.jitrace.app.sync.projection.OwnedByOne;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import java.sql.PreparedStatement;
 import java.sql.Statement;
@@ -40,8 +41,6 @@ class MillionPartsIT {
     private static final int LOTS = 100;
     private static final int LOT_PARTS = ITEMS * PARTS_EACH / LOTS;
     private static final int ROUNDS = 7;
-    private static final long REACH_MILLIS_MAX = 2_000;
-    private static final long PAGE_MILLIS_MAX = 1_000;
 
     private static final ReadModel model = APPLICATION.the(ReadModel.class);
     private static WhereUsed spread;
@@ -153,14 +152,14 @@ class MillionPartsIT {
     @Test
     @Tag("benchmark")
     void aLotIsFollowedInTime() {
-        measure("a lot of " + LOT_PARTS + " parts is followed", REACH_MILLIS_MAX, MillionPartsIT::followALot);
+        measure("a lot of " + LOT_PARTS + " parts is followed", 2.6, MillionPartsIT::followALot);
     }
 
     @Test
     @Tag("benchmark")
     void theFirstPageOfAWalkIsReadInTime() {
-        measure("forward from a lot", PAGE_MILLIS_MAX, MillionPartsIT::walkForward);
-        measure("back from a finished item", PAGE_MILLIS_MAX, MillionPartsIT::walkBack);
+        measure("forward from a lot", 3, MillionPartsIT::walkForward);
+        measure("back from a finished item", 3, MillionPartsIT::walkBack);
     }
 
     private static void followALot() {
@@ -199,7 +198,7 @@ class MillionPartsIT {
         assertThat(walk.steps()).hasSize(nodes);
     }
 
-    private static void measure(String what, long millisMax, Runnable work) {
+    private static void measure(String what, double timesMax, Runnable work) {
         long[] millis = new long[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();
@@ -209,9 +208,9 @@ class MillionPartsIT {
         long first = millis[0];
         Arrays.sort(millis);
         System.out.printf(
-                "%,d relations, %s: first %d ms, median %d ms, worst %d ms (limit %,d ms)%n",
-                RELATIONS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1], millisMax);
-        assertThat(millis[ROUNDS - 1]).as(what).isLessThanOrEqualTo(millisMax);
+                "%,d relations, %s: first %d ms, median %d ms, worst %d ms%n",
+                RELATIONS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1]);
+        ReferenceWork.atMost(what, (double) millis[ROUNDS / 2], timesMax);
     }
 
     private static Origin origin(int lot) {

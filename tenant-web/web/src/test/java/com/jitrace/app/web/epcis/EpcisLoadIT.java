@@ -18,9 +18,11 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.rules.ReferenceWork;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +41,7 @@ class EpcisLoadIT {
     private final TestEpcis maker = new TestEpcis(brand.admin);
 
     @Test
-    void tenThousandEventsAreFinalWithinTenSeconds() {
+    void tenThousandEventsAreFinalInTime() {
         long millis = 0;
         for (int run = 1; run <= 6; run++) {
             String document = production();
@@ -48,7 +50,7 @@ class EpcisLoadIT {
             millis = (System.nanoTime() - start) / 1_000_000;
             System.out.println("EPCIS: capture " + run + " of 10,000 events final after " + millis + " ms");
         }
-        assertThat(millis).isLessThanOrEqualTo(10_000);
+        ReferenceWork.atMost("the last capture", (double) millis, 150);
     }
 
     /** 9,800 items are commissioned one by one, packed into 100 cases and shipped. */
@@ -70,7 +72,7 @@ class EpcisLoadIT {
     }
 
     @Test
-    void aQueryOverAMillionEventsTakesAtMost300Milliseconds() {
+    void aQueryOverAMillionEventsIsAnsweredInTime() {
         for (int portion = 0; portion < PORTIONS; portion++) {
             List<EventStore.NewEvent> some = IntStream.range(portion * EVENTS, (portion + 1) * EVENTS)
                     .mapToObj(EpcisLoadIT::numbered)
@@ -106,7 +108,7 @@ class EpcisLoadIT {
         }
         slowest.forEach(
                 (query, millis) -> System.out.println("EPCIS: slowest of 10 first pages " + millis + " ms: " + query));
-        assertThat(slowest.values()).allMatch(millis -> millis <= 300);
+        ReferenceWork.atMost("the slowest query", (double) Collections.max(slowest.values()), 2);
     }
 
     private static EventStore.NewEvent numbered(int number) {

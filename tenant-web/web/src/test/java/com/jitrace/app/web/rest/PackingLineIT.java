@@ -10,6 +10,7 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -198,6 +199,9 @@ class PackingLineIT {
         System.out.printf(
                 "line: %d bottles checked in %.1f s; recorded, certified and projected in %.1f s more%n",
                 codes.size(), (checked - begun) / 1e9, (System.nanoTime() - checked) / 1e9);
+        if (TestSize.isFull()) {
+            ReferenceWork.atMost("the shift", (System.nanoTime() - begun) / 1e6, 2_600);
+        }
         Sql packed = Sql.of(
                 "SELECT SUM(r.last_index - r.first_index + 1) FROM rm_run r JOIN rm_unit u ON u.id = r.unit WHERE r.ref = ? AND r.lot <> '' AND u.inside <> ''",
                 wine.ref());

@@ -9,6 +9,7 @@ import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.signing.PublicKey;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import java.math.BigInteger;
@@ -116,6 +117,9 @@ class RecallListsIT {
         int bytes = SHOP.get(FILTER).expect(200).http().body().length;
         System.out.printf(
                 "recall list: %d items in %d bytes, made in %.1f s%n", count, bytes, (System.nanoTime() - begun) / 1e9);
+        if (TestSize.isFull()) {
+            ReferenceWork.atMost("the recall list", (System.nanoTime() - begun) / 1e6, 50);
+        }
         assertThat(bytes * 8).isLessThan(count * 27);
         assertThat(stopped(wine)).isEqualTo(wine.codes().subList(0, count));
     }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.Test;
 @Tag("benchmark")
 class LabelsBenchmarkIT {
     private static final int CODES = TestSize.of("labels", 1_000_000, 5_000);
-    private static final Duration LONGEST = Duration.ofMinutes(10);
     private static final TestApplication APPLICATION = TestApplication.running();
 
     @Test
@@ -43,11 +43,12 @@ class LabelsBenchmarkIT {
                 .expect(200)
                 .object()
                 .getString("id");
-        measure(brand, Body.of("batch", ref).and("design", design), "ZPL", CODES);
-        measure(brand, Body.of("batch", ref).and("design", design), "PDF", CODES / 10);
+        measure(brand, Body.of("batch", ref).and("design", design), "ZPL", CODES, 1_400);
+        measure(brand, Body.of("batch", ref).and("design", design), "PDF", CODES / 10, 2_500);
     }
 
-    private static void measure(TestBrand brand, Body request, String format, int count) throws IOException {
+    private static void measure(TestBrand brand, Body request, String format, int count, double timesMax)
+            throws IOException {
         JsonObject asked = brand.user
                 .post("print-orders", request.and("format", format).and("last", count - 1))
                 .expect(202)
@@ -70,7 +71,7 @@ class LabelsBenchmarkIT {
                 Files.size(archive) >> 20,
                 Runtime.getRuntime().maxMemory() >> 20);
         assertThat(labelsIn(archive)).isEqualTo(count);
-        assertThat(taken).isLessThan(LONGEST);
+        ReferenceWork.atMost(format, (double) taken.toMillis(), timesMax);
     }
 
     private static Duration processorTime() {
