@@ -8,7 +8,7 @@
       <!-- "false" adds the option nocluster, which wins over nohazelcast and opens a port all the same -->
       <property name="clusterEnabled">true</property>
       <property name="extraMicroOptions">--nohazelcast --disablephonehome --prebootcommandfile ${jitrace.root}/platform-ear/acceptance/src/test/resources/loopback.txt</property>
-      <property name="cmdOptions">-Xmx512m -Duser.language=en</property>
+      <property name="cmdOptions">-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.glassfish.maxStartupThreads=1 -Duser.language=en</property>
     </configuration>
     <protocol type="Servlet 5.0">
       <property name="host">127.0.0.1</property>

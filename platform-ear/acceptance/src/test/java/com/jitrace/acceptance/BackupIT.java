@@ -44,7 +44,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A backup under use, the loss of everything, and a restore on an empty folder. */
 @Tag("deep-installation")
-@Tag("always")
 class BackupIT {
     private static final Map<String, String> DEMO = Map.of("JITRACE_DEMO", "true");
     private static final int FORK = 2;

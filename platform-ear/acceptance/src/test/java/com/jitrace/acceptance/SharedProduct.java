@@ -14,14 +14,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** One running product for the test classes of a process, because a start takes longer than most of them. JUnit closes it after the last one. */
 final class SharedProduct implements AutoCloseable {
-    /** Each class leaves organisations behind. */
-    private static final int CLASSES_MAX = 20;
 
     private static final Duration SEEDED_WITHIN = Duration.ofSeconds(180);
 
     private final SmtpServer mail = new SmtpServer();
     private final DemoSite demo;
-    private int classes;
 
     private SharedProduct() throws IOException, SQLException {
         demo = DemoSite.open(
@@ -41,19 +38,14 @@ final class SharedProduct implements AutoCloseable {
                 .isTrue();
     }
 
-    /** The product for the next class; call it once for each. */
+    /** The first class that needs it starts it. */
     static SharedProduct forClass(ExtensionContext context) throws IOException, SQLException {
         ExtensionContext.Store store = storeOfTheProcess(context);
-        SharedProduct product = store.remove(SharedProduct.class, SharedProduct.class);
-        if (product != null && product.classes == CLASSES_MAX) {
-            product.close();
-            product = null;
-        }
+        SharedProduct product = store.get(SharedProduct.class, SharedProduct.class);
         if (product == null) {
             product = new SharedProduct();
+            store.put(SharedProduct.class, product);
         }
-        store.put(SharedProduct.class, product);
-        product.classes++;
         return product;
     }
 

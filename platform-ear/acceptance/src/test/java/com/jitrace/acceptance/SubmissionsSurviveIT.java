@@ -2,6 +2,7 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -30,17 +31,16 @@ import org.junit.jupiter.api.Test;
  * on the chain and in the event log exactly once, and the read model must be correct. Each request is repeated with its key after the restart. A stop also answers each request that the server has taken.
  */
 @Tag("deep-installation")
-@Tag("always")
 class SubmissionsSurviveIT {
-    private static final int ENDS = TestSize.of("survive.kills", 40, 1);
-    /** A single round is longer, so that the clients are not through with it before the kill arrives. */
-    private static final int A_ROUND = ENDS == 1 ? 200 : 50;
+    private static final int ENDS = TestSize.of("survive.kills", 40, 2, 1);
+    /** Few rounds are longer, so that the clients are not through with them before the kill arrives. */
+    private static final int A_ROUND = ENDS <= 2 ? 200 : 50;
 
     private static final int SUBMISSIONS = A_ROUND * ENDS;
     private static final int SENT_BEFORE_THE_END_MIN = 5;
     private static final int SENT_BEFORE_THE_END_MAX = 45;
     private static final int CLIENTS = 4;
-    private static final long SEED = 20;
+    private static final long SEED = TestSeed.or(20);
 
     private final Path home = newHome();
     private final Map<Integer, String> acknowledged = new ConcurrentHashMap<>();

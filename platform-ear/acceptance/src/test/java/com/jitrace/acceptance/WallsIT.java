@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What plain SQL can reach in the databases of other organisations: on the embedded MariaDB, or on the server that JITRACE_DB_URL and its companions
  * name.
  */
+@Tag("deep-databases")
 class WallsIT {
     private static final String CONTROL = "jitracecontrol";
     private static final List<String> SETTINGS = List.of(

@@ -131,14 +131,23 @@ class ManualTest {
     }
 
     private static List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(file -> ROOT.relativize(file).getNameCount() > 0)
-                    .filter(file -> Stream.of(ROOT.relativize(file).toString().split("/"))
-                            .noneMatch(LEFT_OUT::contains))
-                    .filter(Files::isRegularFile)
-                    .filter(file -> TEXT.contains(file.toString().replaceAll(".*[./]", "")))
-                    .toList();
+        return filesIn(ROOT);
+    }
+
+    /** It does not enter the folders that are left out, where other processes may be writing. */
+    private static List<Path> filesIn(Path folder) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> all = Files.list(folder)) {
+            for (Path file : all.filter(one -> LEFT_OUT.stream().noneMatch(one::endsWith))
+                    .toList()) {
+                if (Files.isDirectory(file)) {
+                    files.addAll(filesIn(file));
+                } else if (TEXT.contains(file.toString().replaceAll(".*[./]", ""))) {
+                    files.add(file);
+                }
+            }
         }
+        return files;
     }
 
     private static String read(Path file) throws IOException {

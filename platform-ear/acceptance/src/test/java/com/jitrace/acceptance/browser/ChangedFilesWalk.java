@@ -8,6 +8,7 @@ import com.jitrace.acceptance.browser.OfflineVerifier.Checked;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.proof.SiteCheck;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -30,7 +31,7 @@ import java.util.zip.ZipFile;
 /** Changes the files that {@link ExportedSiteWalk} saved. Both checkers must refuse each change that the manual does not list as the operator's word. */
 final class ChangedFilesWalk {
     private static final int CHANGES = TestSize.of("checker.changes", 10_000, 60);
-    private static final long SEED = Long.getLong("checker.seed", 1);
+    private static final long SEED = TestSeed.or(1);
 
     /** @param entry the file within it, if {@code file} is a ZIP; otherwise "" */
     private record Target(Path file, String entry, List<String> arguments) {}

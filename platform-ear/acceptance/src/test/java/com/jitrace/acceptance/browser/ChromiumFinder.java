@@ -18,8 +18,12 @@ public final class ChromiumFinder {
     private static final List<String> NAMES =
             List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome");
 
-    private static final List<String> QUIET =
-            List.of("--disable-gpu", "--disable-background-networking", "--no-first-run", "--disable-dev-shm-usage");
+    private static final List<String> QUIET = List.of(
+            "--disable-gpu",
+            "--disable-background-networking",
+            "--no-first-run",
+            "--disable-dev-shm-usage",
+            "--disable-site-isolation-trials");
 
     /** Limit for texts that appear only after an entry became final; long, because the machine may be busy. */
     private static final double SAID_MILLIS = 60_000;
@@ -44,7 +48,7 @@ public final class ChromiumFinder {
         LaunchOptions options = new LaunchOptions().setHeadless(true).setArgs(switches);
         found().ifPresent(options::setExecutablePath);
         try {
-            return playwright.chromium().launch(options);
+            return PageLoads.countedIn(playwright.chromium().launch(options));
         } catch (PlaywrightException e) {
             throw new IllegalStateException(
                     "No Chromium for the browser tests: install one (apt-get install chromium fonts-noto-cjk) or name it with"

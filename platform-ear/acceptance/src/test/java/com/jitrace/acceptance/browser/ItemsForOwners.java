@@ -13,6 +13,14 @@ record ItemsForOwners(
         OrganisationClient visitor,
         OwnedRecord onRecord) {
     static ItemsForOwners release(FreshBrand site, int count) throws IOException {
+        return release(site, count, "");
+    }
+
+    static ItemsForOwners releaseInHamburg(FreshBrand site, int count) throws IOException {
+        return release(site, count, ",\"region\":\"DE-HH\"");
+    }
+
+    private static ItemsForOwners release(FreshBrand site, int count, String place) throws IOException {
         OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
         String product = Makers.row(brand.get("/api/v1/products"), "gtin", "0" + site.gtin(1))
                 .get("id")
@@ -22,10 +30,12 @@ record ItemsForOwners(
                 .get("batch")
                 .getAsString();
         brand.settle();
-        brand.post("/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":0,\"last\":" + (count - 1) + "}");
+        brand.post(
+                "/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":0,\"last\":" + (count - 1) + place + "}");
         Deque<SealedLabel> labels = new ArrayDeque<>();
         SecondBrand.codes(brand, new OrganisationClient(site, site.apiKey("brand-admin-2")), batch)
                 .forEach(row -> labels.add(new SealedLabel(row[2], row[3], row[4])));
+        brand.settle();
         return new ItemsForOwners(
                 product, labels, brand, new OrganisationClient(site, ""), new OwnedRecord(site, site.browser(), brand));
     }

@@ -39,13 +39,13 @@ final class Visitor implements AutoCloseable {
         page = context.newPage();
     }
 
-    /** Reloads the page until it shows the state, then checks its text in English and Chinese. */
+    /** Waits until the page has the state, then checks its text in English and Chinese. */
     void sees(String address, String state, String english, String chinese) throws IOException {
-        boolean shown = Deadline.await(SHOWN_WITHIN, () -> {
-            page.navigate(with(address, "lang=en"));
-            return state.equals(stateNow());
-        });
-        assertThat(shown).as("%s shows %s, not %s", address, state, stateNow()).isTrue();
+        String inEnglish = with(address, "lang=en");
+        Deadline.await(
+                SHOWN_WITHIN, () -> page.request().get(inEnglish).text().contains("data-state=\"" + state + "\""));
+        page.navigate(inEnglish);
+        assertThat(stateNow()).as(address).isEqualTo(state);
         reads(english, state + "-en");
         page.navigate(with(address, "lang=zh-CN"));
         assertThat(stateNow()).isEqualTo(state);

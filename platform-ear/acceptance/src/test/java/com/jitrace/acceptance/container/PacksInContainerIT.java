@@ -26,12 +26,10 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Inside an unmodified Payara Micro: the CDI extension of an industry pack registers its bean, and the readiness check names it. */
 @ArquillianTest
-@Tag("deep-installation")
 class PacksInContainerIT {
     @Inject
     @Any

@@ -99,6 +99,19 @@ class IndustryStoriesIT {
     }
 
     @Test
+    void aCatalogueFileMeetsThePacksChecks() {
+        Batch wine = BRAND.issued(BRAND.product("Helan Red"), 1);
+        MAKER.post("packs/wine", Body.of("enabled", true)).expect(200);
+        String columns = "gtin,name,wine.kind,wine.alcohol,wine.volume,wine.vintage";
+
+        assertThat(MAKER.csv("products", columns, wine.gtin() + ",Helan Red,red,130.0,750,2019")
+                        .expect(422)
+                        .text())
+                .contains("wine.alcohol");
+        MAKER.certified(MAKER.csv("products", columns, wine.gtin() + ",Helan Red,red,13.5,750,2019"));
+    }
+
+    @Test
     void aSuspectSensorIsBuiltInOnlyAfterItsHoldIsLifted() {
         Batch sensors = release(issued("parts"));
         Batch brake = BRAND.released(BRAND.product("Brake"), 1);

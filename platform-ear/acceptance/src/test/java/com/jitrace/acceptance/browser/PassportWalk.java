@@ -8,20 +8,34 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
-/** A brand writes a battery's passport and gives out a key; a visitor reads it without the key and with it. Then the brand exports its site. */
-class PassportWalkIT {
-    @RegisterExtension
-    static final FreshBrand site = FreshBrand.withItems();
+/** A brand writes a battery's passport and gives out a key; a visitor reads it without the key and with it. Its public fields are also on the exported site. */
+record PassportWalk(FreshBrand site) {
 
-    @Test
-    void closedFieldsOpenWithTheBrandsKeyAndThePublicOnesLeaveWithTheBrand(@TempDir Path folder) throws IOException {
-        String item = site.item("OPEN");
+    void leaveWithTheBrand(Path folder) throws IOException {
         try (Desk brand = Desk.signIn(site, "brand-admin")) {
-            brand.open("packs").click("on-battery");
+            switchBatteries(true);
+            client().post("/api/v1/passports", """
+{"subject":"%s","values":{"category":"LMTBattery","mass":"3.9","cathode":"LiFePO4"}}""".formatted(site.item("OPEN")));
+            new ExportedSiteWalk(site, folder).walk(brand);
+        } finally {
+            switchBatteries(false);
+        }
+    }
+
+    private OrganisationClient client() {
+        return new OrganisationClient(site, site.apiKey("brand-admin"));
+    }
+
+    private void switchBatteries(boolean on) {
+        client().post("/api/v1/packs/battery", "{\"enabled\":" + on + "}");
+    }
+
+    void readWithAndWithoutKey() {
+        String item = site.item("SOLD");
+        try (Desk brand = Desk.signIn(site, "brand-admin")) {
+            switchBatteries(true);
+            brand.page().reload();
             brand.open("passports")
                     .click("add")
                     .fill("code", item)
@@ -41,11 +55,12 @@ class PassportWalkIT {
             site.awaitProjected();
             reads(item, key);
             brand.click("revoke").isTold("The key is revoked");
-            new ExportedSiteWalk(site, folder).walk(brand);
+        } finally {
+            switchBatteries(false);
         }
     }
 
-    private static void reads(String item, String key) {
+    private void reads(String item, String key) {
         try (Desk visitor = Desk.stranger(site, "/passport" + URI.create(item).getPath())) {
             assertThat(visitor.page().getByTestId("field-mass")).containsText("3.9");
             assertThat(visitor.page().getByTestId("field-cathode")).hasCount(0);

@@ -1,4 +1,4 @@
-package com.jitrace.acceptance;
+package com.jitrace.acceptance.browser;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;

@@ -1,4 +1,4 @@
-package com.jitrace.acceptance.browser;
+package com.jitrace.app.web.publicpage;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,12 +12,12 @@ import java.nio.charset.StandardCharsets;
  * A consumer's browser with an IP address of its own. Every address of 127.0.0.0/8 is this machine, so requests from different networks need neither
  * a proxy nor a forged header.
  */
-record Reader(String address, String browser) {
+record ConsumerDevice(String address, String browser) {
     private static final int ANSWER_MILLIS_MAX = 30_000;
 
     /** A consumer with a phone in the {@code n}-th network. */
-    static Reader in(int n) {
-        return new Reader("127.0." + n + ".1", "Mozilla/5.0 (Linux; Android 14; phone " + n + ") Mobile");
+    static ConsumerDevice in(int n) {
+        return new ConsumerDevice("127.0." + n + ".1", "Mozilla/5.0 (Linux; Android 14; phone " + n + ") Mobile");
     }
 
     /** Returns the whole answer, head and body. */

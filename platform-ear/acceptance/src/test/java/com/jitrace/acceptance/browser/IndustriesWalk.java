@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.launcher.plugins.JarStatus.Accepted;
 import com.jitrace.launcher.process.Deadline;
 import com.jitrace.pack.battery.BatteryPack;
 import com.jitrace.pack.food.FoodPack;
@@ -25,13 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One brand switches the six shipped packs on and records a step of each; a consumer reads what came of it. */
-class IndustriesWalkIT {
-    @RegisterExtension
-    static final FreshBrand site = new FreshBrand();
+record IndustriesWalk(FreshBrand site, OrganisationClient house) {
 
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
     private static final int FIRST_PRODUCT = 10;
@@ -42,7 +39,7 @@ class IndustriesWalkIT {
             return pack.examples().getFirst();
         }
 
-        String gtin() {
+        String gtin(FreshBrand site) {
             return site.gtin(FIRST_PRODUCT + INDUSTRIES.indexOf(this));
         }
 
@@ -80,10 +77,14 @@ class IndustriesWalkIT {
                     "240 min",
                     "食品信息"));
 
-    private final OrganisationClient house = new OrganisationClient(site, site.apiKey("brand-admin"));
+    IndustriesWalk(FreshBrand site) {
+        this(site, new OrganisationClient(site, site.apiKey("brand-admin")));
+    }
 
-    @Test
     void eachPackTakesAStepAndTellsTheConsumer() {
+        assertThat(site.started().packs().accepted())
+                .extracting(Accepted::id)
+                .containsExactly("battery", "connectors", "food", "luxury", "parts", "pharma", "wine");
         try (Desk brand = Desk.signIn(site, "brand-admin")) {
             Page page = brand.page();
             brand.open("packs");
@@ -91,7 +92,7 @@ class IndustriesWalkIT {
                 brand.click("on-" + industry.pack().id());
                 assertThat(page.getByTestId("off-" + industry.pack().id())).isVisible();
             }
-            brand.shown("console-packs");
+
             Map<Industry, String> items = released();
             items.forEach((industry, item) -> recordStep(brand, industry, item));
             brand.shown("console-steps");
@@ -106,6 +107,7 @@ class IndustriesWalkIT {
                     .isRefused("need a food safety inspection");
             measuresInTheApp(List.copyOf(items.values()).getLast());
             addsAFieldToALot(brand);
+            readsTheWinePacksOwnPanel(page, List.copyOf(items.values()).get(2));
 
             brand.open("packs").click("to-findings").shown("console-findings");
             assertThat(page.locator("main")).containsText("240");
@@ -115,13 +117,15 @@ class IndustriesWalkIT {
             page.reload();
             assertThat(brand.download("job-result")).contains("AW-38", "Parts of other makers");
 
-            page.navigate(site.url() + "/label/0" + INDUSTRIES.get(2).gtin() + "?lang=de");
+            page.navigate(site.url() + "/label/0" + INDUSTRIES.get(2).gtin(site) + "?lang=de");
             assertThat(page.getByTestId("pack-section").first()).containsText("Trauben");
             brand.shown("wine-label");
+        } finally {
+            INDUSTRIES.forEach(industry -> post("packs/" + industry.pack().id(), Map.of("enabled", false)));
         }
     }
 
-    private static void measuresInTheApp(String item) {
+    private void measuresInTheApp(String item) {
         try (Phone clerk = new Phone(site, site.browser(), "en")) {
             clerk.open("/console/")
                     .type("name", site.user("brand-user"))
@@ -143,6 +147,13 @@ class IndustriesWalkIT {
         }
     }
 
+    /** The panel is a facelet in the pack's jar, which only the real server renders. */
+    private static void readsTheWinePacksOwnPanel(Page page, String item) {
+        assertThat(page.request().get(item + "?lang=en").text())
+                .contains("data-testid=\"pack-wine\"", "About this bottle", "Alcohol", "\u00a0% vol");
+        assertThat(page.request().get(item + "?lang=zh-CN").text()).contains("关于这瓶酒", "酒精度", "\u00a0% vol");
+    }
+
     private static void addsAFieldToALot(Desk brand) {
         brand.open("packs")
                 .click("add-field")
@@ -158,7 +169,7 @@ class IndustriesWalkIT {
         assertThat(brand.page().locator("main")).containsText("Cold store: Hall <7>");
     }
 
-    private static void recordStep(Desk brand, Industry industry, String item) {
+    private void recordStep(Desk brand, Industry industry, String item) {
         brand.page()
                 .navigate(site.url() + "/console/steps.xhtml?step="
                         + industry.pack().id() + "." + industry.step());
@@ -171,10 +182,9 @@ class IndustriesWalkIT {
         Page page = desk.page();
         Locator reason =
                 page.getByTestId("pack-reason").filter(new Locator.FilterOptions().setHasText(industry.reason()));
-        Deadline.await(SHOWN_WITHIN, () -> {
-            page.navigate(item + "?lang=en");
-            return reason.count() > 0;
-        });
+        Deadline.await(
+                SHOWN_WITHIN, () -> page.request().get(item + "?lang=en").text().contains(industry.reason()));
+        page.navigate(item + "?lang=en");
         assertThat(reason).isVisible();
         desk.shown("item-" + industry.pack().id());
         page.navigate(item + "?lang=zh-CN");
@@ -187,7 +197,7 @@ class IndustriesWalkIT {
                 "products",
                 Map.of(
                         "gtin",
-                        industry.gtin(),
+                        industry.gtin(site),
                         "name",
                         industry.example().name(),
                         "attributes",

@@ -7,44 +7,12 @@ import com.jitrace.acceptance.FreshBrand;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two bottles lie in Hamburg. One label is copied in Shanghai, and a shop assistant registers the other bottle. */
-class DisputesWalkIT {
-    @RegisterExtension
-    static final FreshBrand site = new FreshBrand();
+record DisputesWalk(FreshBrand site, ItemsForOwners items) {
 
-    private static OrganisationClient brand;
-    private static List<Bottle> bottles;
-
-    private record Bottle(String code, String hidden) {}
-
-    @BeforeAll
-    static void release() throws IOException {
-        Files.createDirectories(Phone.FILES);
-        brand = new OrganisationClient(site, site.apiKey("brand-admin"));
-        String product = Makers.row(brand.get("/api/v1/products"), "gtin", "0" + site.gtin(1))
-                .get("id")
-                .getAsString();
-        String batch = brand.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":2}")
-                .get("batch")
-                .getAsString();
-        brand.settle();
-        brand.post("/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":0,\"last\":1,\"region\":\"DE-HH\"}");
-        bottles = SecondBrand.codes(brand, new OrganisationClient(site, site.apiKey("brand-admin-2")), batch).stream()
-                .map(row -> new Bottle(row[2], row[4]))
-                .toList();
-        brand.settle();
-    }
-
-    @Test
     void theBuyerOfACopyIsWarnedAndTheTrueBottleGoesToItsBuyerByTheReceipt() {
-        Bottle bottle = bottles.getFirst();
+        SealedLabel bottle = items.next();
         try (Phone far = new Phone(site, site.browser(), "zh-CN");
                 Phone buyer = new Phone(site, site.browser(), "en")) {
             far.open("/m/#claim/" + bottle.code())
@@ -55,9 +23,10 @@ class DisputesWalkIT {
                     .keepKey("passkey");
             far.sees("refused.CONTRADICTS_RECORD");
 
-            brand.post("/api/v1/sales", "{\"codes\":[\"" + bottle.code() + "\"],\"region\":\"DE-HH\"}");
-            brand.settle();
-            String receipt = brand.post("/api/v1/receipt-codes", "{\"code\":\"" + bottle.code() + "\"}")
+            items.brand().post("/api/v1/sales", "{\"codes\":[\"" + bottle.code() + "\"],\"region\":\"DE-HH\"}");
+            items.brand().settle();
+            String receipt = items.brand()
+                    .post("/api/v1/receipt-codes", "{\"code\":\"" + bottle.code() + "\"}")
                     .get("url")
                     .getAsString();
             buyer.open(receipt.substring(receipt.indexOf("/m/")))
@@ -78,9 +47,8 @@ class DisputesWalkIT {
         }
     }
 
-    @Test
     void theBrandDisputesTheAssistantsRegistrationInPublicAndReadsBothSides() {
-        Bottle bottle = bottles.getLast();
+        SealedLabel bottle = items.next();
         try (Phone assistant = new Phone(site, site.browser(), "en");
                 Phone buyer = new Phone(site, site.browser(), "en");
                 Desk desk = Desk.signIn(site, "brand-admin")) {
@@ -100,7 +68,7 @@ class DisputesWalkIT {
             buyer.sees("dispute.OPEN");
 
             desk.open("disputes").click("step-MARK").isTold("The mark is sent");
-            brand.settle();
+            items.brand().settle();
             assistant
                     .open("/m/#dispute/" + bottle.code())
                     .sees("dispute.notice.word")
@@ -136,7 +104,7 @@ class DisputesWalkIT {
     }
 
     /** What the browser's check says when these words are changed on the page. */
-    private static String wordsCheck(Bottle bottle, String changed) {
+    private String wordsCheck(SealedLabel bottle, String changed) {
         try (BrowserContext context = site.newContext(site.browser())) {
             Page page = context.newPage();
             String address = site.url() + "/c/" + bottle.code() + "?lang=en";

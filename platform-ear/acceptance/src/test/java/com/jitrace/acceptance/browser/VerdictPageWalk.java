@@ -1,0 +1,183 @@
+package com.jitrace.acceptance.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.acceptance.ClientAddresses;
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.browser.OrganisationClient.Kind;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.Geolocation;
+import com.microsoft.playwright.options.WaitUntilState;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The page behind a printed code, as a consumer sees it: each verdict is brought about by its real cause. */
+record VerdictPageWalk(FreshBrand site) {
+    private static final double WORK_MILLIS_MAX = 240_000;
+
+    private static final String LATITUDE = "53.5510917";
+    private static final String LONGITUDE = "9.9936826";
+
+    /** A licence that really ends during the test would end too early on a busy machine. */
+    private String itemOfARetiredBrand() throws IOException, SQLException {
+        SecondBrand leaver = new SecondBrand(site);
+        String code = leaver.withCodes().id(Kind.CODE);
+        try (Connection connection = site.connect(leaver.brand().team().database());
+                Statement statement = connection.createStatement()) {
+            assertThat(statement.executeUpdate("UPDATE rm_licence SET until_time = 1"))
+                    .isPositive();
+        }
+        return site.url() + "/c/" + code;
+    }
+
+    void everyStateReadsWellInBothLanguagesOnAnyScreenByDayAndByNight() throws Exception {
+        Map<String, String> states = new LinkedHashMap<>();
+        for (String state : List.of(
+                "MATCH",
+                "OPEN",
+                "REPEATED",
+                "MISMATCH",
+                "SOLD",
+                "RECALLED",
+                "NOT_RELEASED",
+                "CANCELLED",
+                "UNKNOWN",
+                "MISTYPED")) {
+            states.put(state, site.item(state));
+        }
+        states.put("RETIRED", itemOfARetiredBrand());
+        try (Onlookers onlookers = new Onlookers(site, site.browser())) {
+            for (var each : states.entrySet()) {
+                onlookers.see(each.getKey(), each.getValue());
+            }
+            ReadModels.outOfReach(site.started(), () -> onlookers.see("UNAVAILABLE", site.item("OPEN")));
+            String open = site.item("OPEN");
+            onlookers.look("place-several", open + "?city=Valencia");
+            onlookers.look("place-none", open + "?city=Qqqqqq");
+            onlookers.look("place-country", open + "?country=GB");
+            onlookers.look("compare-picture", open + "?compare=1");
+            onlookers.look("compare-sign", open + "?compare=2");
+            onlookers.look("compare-differs", open + "?compare=differs");
+            onlookers.look("compare-same", open + "?compare=same");
+            onlookers.look("place-locate", open + "?locate=1");
+            onlookers.look("map", site.item("SOLD") + "?map=1");
+            System.out.println("consumer page: " + onlookers.summary());
+        }
+    }
+
+    void thePageNeedsNoScript() throws IOException {
+        try (Visitor visitor = new Visitor(site, site.browser())) {
+            visitor.sees(site.item("MATCH"), "MATCH", "4 of 4 checks fit. Now compare the item", "4项核对均相符");
+        }
+    }
+
+    /** It has a client address of its own, because it uses up the free guesses. */
+    void aReaderOfManyUnknownCodesPaysForEachWithNewWork() {
+        try (BrowserContext context = site.newContext(site.browser())) {
+            context.setExtraHTTPHeaders(ClientAddresses.header(ClientAddresses.next()));
+            context.addInitScript("delete Crypto.prototype.subtle;");
+            context.setDefaultTimeout(WORK_MILLIS_MAX);
+            Page page = context.newPage();
+            page.navigate(site.url() + "/console/signin.xhtml");
+            List<?> codes = (List<?>)
+                    page.evaluate(
+                            "import('/static/verifier.js').then(v => [...'0123456789AB'].map(s => s.padStart(19, 'Z')).map(c => c + v.check(c)))");
+            for (Object code : codes) {
+                page.navigate(
+                        site.url() + "/c/" + code, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+                page.waitForSelector("[data-state=UNKNOWN]");
+            }
+            assertThat(page.url()).contains("&work=");
+        }
+    }
+
+    void aTypedCityGivesItsAnswerOrItsQuestionInSight() {
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                new Browser.NewContextOptions().setViewportSize(320, 640).setLocale("en"))) {
+            Page page = context.newPage();
+            Map.of(
+                            "Hamburg",
+                            "headline",
+                            "广州",
+                            "headline",
+                            "Valencia",
+                            "candidates",
+                            "Qqqqqq",
+                            "place-nothing",
+                            "Germany",
+                            "region")
+                    .forEach((city, part) -> {
+                        page.navigate(site.item("OPEN"));
+                        page.getByTestId("offer").fill(city);
+                        page.getByTestId("offer-go").click();
+                        page.waitForURL(Pattern.compile("#(top|place)$"));
+                        PlaywrightAssertions.assertThat(page.getByTestId(part)).isInViewport();
+                    });
+            page.navigate(site.item("REPEATED"));
+            page.getByTestId("report-now").click();
+            PlaywrightAssertions.assertThat(page.getByTestId("step-1")).isVisible();
+        }
+    }
+
+    void theBrowserIsToldOfThePictureBeforeItReadsThePage() throws IOException {
+        assertThat(site.send(HttpRequest.newBuilder(URI.create(site.item("MATCH")))
+                                .header("Accept", "text/html"))
+                        .headers()
+                        .allValues("Link"))
+                .anyMatch(link -> link.matches("</media/.*-640\\.jpg>; rel=\"preload\"; as=\"image\""));
+    }
+
+    void nothingOfTheReadersPlaceButTheRegionLeavesTheBrowser() throws IOException {
+        List<String> sent = new ArrayList<>();
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                new Browser.NewContextOptions()
+                        .setGeolocation(new Geolocation(Double.parseDouble(LATITUDE), Double.parseDouble(LONGITUDE)))
+                        .setPermissions(List.of("geolocation"))
+                        .setLocale("en"))) {
+            context.onRequest(request -> sent.add(
+                    request.method() + " " + request.url() + " " + request.allHeaders() + " " + request.postData()));
+            Page page = context.newPage();
+            page.navigate(site.item("OPEN"));
+            page.getByTestId("check-place").click();
+            page.getByTestId("city").fill("Hamburg");
+            page.getByTestId("city-go").click();
+            assertThat(page.getByTestId("verdict").getAttribute("data-state")).isEqualTo("MATCH");
+            page.navigate(site.item("OPEN"));
+            page.getByTestId("check-place").click();
+            page.getByTestId("use-location").click();
+            page.getByTestId("locate").click();
+            page.getByTestId("located").getByText("Hamburg, Germany").click();
+            page.waitForURL("**region=DE-HH");
+            assertThat(page.getByTestId("verdict").getAttribute("data-state")).isEqualTo("MATCH");
+            page.getByTestId("compare-start").click();
+            page.getByTestId("compare-same").click();
+            page.getByTestId("compare-differs").click();
+            page.getByTestId("report-difference").click();
+            assertThat(page.getByTestId("step-2").innerText()).contains("does not look like the photo");
+        }
+        assertThat(sent).hasSizeGreaterThan(10);
+        assertThat(sent).anyMatch(request -> request.contains("/static/region-cells.txt"));
+        assertThat(sent).anyMatch(request -> request.contains("region=DE-HH"));
+        assertThat(sent).noneMatch(request -> request.contains("53.55") || request.contains("9.993"));
+        Search files = Search.in(site.started().home(), "Reims", LATITUDE.substring(0, 7), LONGITUDE.substring(0, 6));
+        assertThat(files.found("Reims")).as("the search finds what is there").isPositive();
+        assertThat(files.found(LATITUDE.substring(0, 7)) + files.found(LONGITUDE.substring(0, 6)))
+                .isZero();
+        System.out.println("consumer page: no coordinate in " + sent.size() + " requests nor in " + files.files()
+                + " files (databases, chain, logs) of " + files.bytes() + " bytes");
+    }
+}
