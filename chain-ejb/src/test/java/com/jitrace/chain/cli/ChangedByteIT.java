@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.adapter.rocksdb.StateAudit;
 import com.jitrace.chain.wiring.ChainNode;
 import com.jitrace.chain.wiring.Settings;
+import com.jitrace.rules.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,7 +30,7 @@ import org.rocksdb.RocksIterator;
 @Tag("deep-chain")
 class ChangedByteIT {
     private static final int RUNS = 200;
-    private static final long SEED = 20261124;
+    private static final long SEED = TestSeed.or(20261124);
 
     /** A kind of file, and the pattern that the answer must match. */
     private enum Kind {

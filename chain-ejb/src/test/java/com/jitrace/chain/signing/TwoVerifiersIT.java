@@ -2,6 +2,7 @@ package com.jitrace.chain.signing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -42,7 +43,7 @@ class TwoVerifiersIT {
         OTHER_LENGTH
     }
 
-    private final Random chance = new Random(26);
+    private final Random chance = new Random(TestSeed.or(26));
 
     /** A key's holder, who knows its scalar and so can make signatures that no library makes. */
     private record Holder(SecretKey key, BigInteger scalar) {

@@ -2,6 +2,7 @@ package com.jitrace.chain.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,11 +35,12 @@ class PlantedBugsIT {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES) // it has no small size
     void everyPlantedBugIsCaughtByThePromiseItBreaks() throws Exception {
+        List<PlantedBug> bugs = TestSize.eachNthInTheMiddleSize(4, PlantedBug.all());
         ExecutorService two = Executors.newFixedThreadPool(2);
         List<String> missed = new ArrayList<>();
         try {
             List<Future<Optional<String>>> hunts = new ArrayList<>();
-            for (PlantedBug bug : PlantedBug.all()) {
+            for (PlantedBug bug : bugs) {
                 hunts.add(two.submit(() -> missed(bug)));
             }
             for (Future<Optional<String>> hunt : hunts) {
@@ -47,7 +49,7 @@ class PlantedBugsIT {
         } finally {
             two.shutdownNow();
         }
-        System.out.println("planted bugs: " + PlantedBug.all().size() + ", missed: " + missed.size());
+        System.out.println("planted bugs: " + bugs.size() + ", missed: " + missed.size());
         assertThat(missed).isEmpty();
         assertThat(PlantedBug.all()).hasSizeGreaterThanOrEqualTo(12);
     }

@@ -2,6 +2,7 @@ package com.jitrace.chain.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("deep-chain")
 @Tag("computing")
 class SimulationIT {
-    private static final long RUNS = TestSize.of("simulation.runs", 10_000, 500);
+    private static final long RUNS = TestSize.of("simulation.runs", 10_000, 1_000, 500);
     private static final int THREADS = 2;
 
     @Test
@@ -20,7 +21,8 @@ class SimulationIT {
         Optional<Long> one = Optional.ofNullable(Long.getLong("simulation.seed"));
         Counts counts = new Counts();
         long begun = System.nanoTime();
-        Optional<Seeds.Red> red = Simulation.runAll(one.orElse(0L), one.isPresent() ? 1 : RUNS, THREADS, counts);
+        Optional<Seeds.Red> red =
+                Simulation.runAll(one.orElse(TestSeed.or(0)), one.isPresent() ? 1 : RUNS, THREADS, counts);
         long seconds = (System.nanoTime() - begun) / 1_000_000_000;
         System.out.println("simulation: " + counts + "; " + seconds + " s on " + THREADS + " threads");
         red.ifPresent(r -> r.why().printStackTrace(System.out));

@@ -2,6 +2,7 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.TestSeed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -179,7 +180,7 @@ class FaultsIT {
      */
     @Test
     void damagedFilesAreNoticedOrMadeAgainAndNeverVotedOn() throws Exception {
-        Random random = new Random(20261129);
+        Random random = new Random(TestSeed.or(20261129));
         try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();
             four.nextFinal();

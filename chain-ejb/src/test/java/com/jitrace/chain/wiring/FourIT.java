@@ -2,6 +2,7 @@ package com.jitrace.chain.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class FourIT {
 
     private static final int EVENTS_A_SECOND = 4 * 1_000 / Four.LOAD_MILLIS;
 
-    private static final int KILLS = TestSize.of("four.kills", 50, 1);
+    private static final int KILLS = TestSize.of("four.kills", 50, 4, 1);
 
     @TempDir
     Path folder;
@@ -75,7 +76,7 @@ class FourIT {
     @Test
     @Tag("always")
     void whateverIsKilledUnderLoadNothingAcknowledgedIsLostOrThereTwice() throws Exception {
-        long seed = Long.getLong("four.seed", 20261129);
+        long seed = TestSeed.or(20261129);
         Random random = new Random(seed);
         try (Four four = new Four(folder, 4, Four.LOAD_MILLIS)) {
             four.startAll();

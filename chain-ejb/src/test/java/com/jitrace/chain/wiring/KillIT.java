@@ -15,6 +15,7 @@ import com.jitrace.chain.merkle.StateTree;
 import com.jitrace.chain.node.MemoryState;
 import com.jitrace.chain.node.Node;
 import com.jitrace.chain.signing.OpenedBatch;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class KillIT {
 
     @Test
     void whatWasFinalBeforeAKillIsThereOnceAfterwardsInTheStateOfAReplay() throws Exception {
-        long seed = Long.getLong("kill.seed", 20261124);
+        long seed = TestSeed.or(20261124);
         Random random = new Random(seed);
         for (int kill = 0; kill < KILLS; kill++) {
             boolean early = kill % EARLY_EVERY == EARLY_EVERY - 1;

@@ -13,6 +13,7 @@ import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.Operators;
 import com.jitrace.chain.signing.SecretKey;
 import com.jitrace.chain.signing.SignedBatch;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -52,7 +53,7 @@ class PowerCutIT {
 
     @Test
     void aTornRaftLogIsRepairedByTheNodeAndNothingFinalIsMissing() throws Exception {
-        long seed = Long.getLong("powercut.seed", 20261223);
+        long seed = TestSeed.or(20261223);
         Random random = new Random(seed);
         for (int cut = 0; cut <= CUTS; cut++) {
             String place = "seed " + seed + ", cut " + cut;

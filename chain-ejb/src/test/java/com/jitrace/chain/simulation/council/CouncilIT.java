@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.chain.simulation.PlantedBug;
 import com.jitrace.chain.simulation.Promise;
 import com.jitrace.chain.simulation.Seeds;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.io.File;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("deep-chain")
 @Tag("computing")
 class CouncilIT {
-    private static final long LIVES = TestSize.of("council.lives", 10_000, 500);
+    private static final long LIVES = TestSize.of("council.lives", 10_000, 1_000, 500);
     private static final long REAL_LIVES = TestSize.of("council.real", 200, 20);
     private static final String SEEDS_MAX = System.getProperty("council.hunt", "2000");
     private static final Pattern RED = Pattern.compile("RED seed ([0-9]+): .*BrokenPromise: (C[0-9]+) .*");
@@ -47,7 +48,8 @@ class CouncilIT {
         Optional<Long> one = Optional.ofNullable(Long.getLong("council.seed"));
         Tally tally = new Tally();
         long begun = System.nanoTime();
-        Optional<Seeds.Red> red = Council.liveAll(one.orElse(0L), one.isPresent() ? 1 : REAL_LIVES, 2, tally);
+        Optional<Seeds.Red> red =
+                Council.liveAll(one.orElse(TestSeed.or(0)), one.isPresent() ? 1 : REAL_LIVES, 2, tally);
         System.out.println(
                 "council, real signatures: " + tally + "; " + (System.nanoTime() - begun) / 1_000_000_000 + " s");
         red.ifPresent(r -> r.why().printStackTrace(System.out));
@@ -60,7 +62,7 @@ class CouncilIT {
     void everyPromiseHoldsInManyLives() throws Exception {
         Path stub = stub();
         Path output = folder.resolve("output");
-        int code = child(stub.toString(), output, String.valueOf(LIVES), "2", 4);
+        int code = child(stub.toString(), output, TestSeed.or(0), String.valueOf(LIVES), "2", 4);
         String said = Files.readString(output, StandardCharsets.UTF_8);
         System.out.println("council: " + said.strip());
         assertThat(code).as(said).isZero();
@@ -71,11 +73,12 @@ class CouncilIT {
     @Timeout(value = 60, unit = TimeUnit.MINUTES) // it has no small size
     void everyPlantedBugIsCaughtByThePromiseItBreaks() throws Exception {
         Path stub = stub();
+        List<PlantedBug> bugs = TestSize.eachNthInTheMiddleSize(4, CouncilBugs.all());
         ExecutorService two = Executors.newFixedThreadPool(2);
         List<String> missed = new ArrayList<>();
         try {
             List<Future<Optional<String>>> hunts = new ArrayList<>();
-            for (PlantedBug bug : CouncilBugs.all()) {
+            for (PlantedBug bug : bugs) {
                 if (Pattern.compile(System.getProperty("council.bugs", ""))
                         .matcher(bug.name())
                         .find()) {
@@ -88,8 +91,7 @@ class CouncilIT {
         } finally {
             two.shutdownNow();
         }
-        System.out.println(
-                "planted bugs, several validators: " + CouncilBugs.all().size() + ", missed: " + missed.size());
+        System.out.println("planted bugs, several validators: " + bugs.size() + ", missed: " + missed.size());
         assertThat(missed).isEmpty();
         assertThat(CouncilBugs.all()).hasSizeGreaterThanOrEqualTo(20);
     }
@@ -115,7 +117,7 @@ class CouncilIT {
     }
 
     /** @param compilers 1 for a short run, which ends before the JVM's second compiler would pay; else 4 */
-    private static int child(String before, Path output, String lives, String threads, int compilers)
+    private static int child(String before, Path output, long firstSeed, String lives, String threads, int compilers)
             throws IOException, InterruptedException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -125,7 +127,7 @@ class CouncilIT {
                         "-cp",
                         before + File.pathSeparator + classPath(),
                         Council.class.getName(),
-                        "0",
+                        String.valueOf(firstSeed),
                         lives,
                         threads)
                 .redirectErrorStream(true)
@@ -139,7 +141,7 @@ class CouncilIT {
         Path own = Files.createTempDirectory(folder, "bug");
         bug.compile(own, classPath());
         Path output = own.resolve("output");
-        int code = child(own + File.pathSeparator + stub, output, SEEDS_MAX, "1", 1);
+        int code = child(own + File.pathSeparator + stub, output, 0, SEEDS_MAX, "1", 1);
         String said = Files.readString(output, StandardCharsets.UTF_8);
         Matcher red = RED.matcher(said);
         boolean caught = code == 1 && red.find() && bug.promises().contains(Promise.valueOf(red.group(2)));

@@ -3,6 +3,8 @@ package com.jitrace.app.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.jitrace.rules.TestSeed;
+import com.jitrace.rules.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,6 +83,10 @@ class OtherServersIT {
                         "-Djava.awt.headless=true",
                         "-Djitrace.root=" + ROOT,
                         "-Djitrace.test.fork=" + folder.getFileName(),
+                        // the tests themselves stay small; only the middle size leaves classes out
+                        "-Djitrace.test.size="
+                                + (TestSize.isFull() ? "small" : System.getProperty("jitrace.test.size", "small")),
+                        "-Dseed=" + TestSeed.or(0),
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         TestsInProcess.class.getName(),

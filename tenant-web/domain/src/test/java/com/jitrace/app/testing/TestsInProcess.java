@@ -1,5 +1,6 @@
 package com.jitrace.app.testing;
 
+import com.jitrace.rules.TestSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class TestsInProcess {
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(withDatabase())
+                                .selectors(TestSize.eachNthInTheMiddleSize(8, withDatabase()))
                                 .filters(TagFilter.includeTags(arguments[0]))
                                 .build(),
                         summary);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.errorprone.annotations.FormatMethod;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs simulated lives of honest items, copied codes and diverted lots against the product's own devices, score and rule for lots, and prints the
- * figures of docs/alerts.md. {@code -Dlives.seed} gives other lives.
+ * figures of docs/alerts.md. {@code -Dseed} gives other lives.
  */
 @Tag("everyday")
 class SimulatedLivesIT {
@@ -34,7 +35,7 @@ class SimulatedLivesIT {
     /** The manual's figure for diversion to another province. */
     private static final double FOUND_AT_LOW_RATE_PERCENT = 79;
 
-    private final SplittableRandom random = new SplittableRandom(Long.getLong("lives.seed", 2027));
+    private final SplittableRandom random = new SplittableRandom(TestSeed.or(2027));
 
     static List<ScanRates> rates() {
         return ScanRates.ALL;

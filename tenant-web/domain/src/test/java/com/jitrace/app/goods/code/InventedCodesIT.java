@@ -3,6 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,9 @@ import org.junit.jupiter.api.Test;
 @Tag("always")
 class InventedCodesIT {
     private static final int THREADS = 2;
-    private static final int INVENTED = TestSize.of("codes.invented", 10_000_000, 50_000);
+    private static final int INVENTED = TestSize.of("codes.invented", 10_000_000, 200_000, 50_000);
     private static final int CODES = TestSize.of("codes.mistyped", 10_000, 500);
-    private static final long SEED = 20261124;
+    private static final long SEED = TestSeed.or(20261124);
     private static final String REF = "7F3KQ";
 
     private record Tried(long tried, long accepted) {

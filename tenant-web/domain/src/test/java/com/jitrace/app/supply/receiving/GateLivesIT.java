@@ -19,6 +19,7 @@ import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallingContents;
 import com.jitrace.app.testing.TestWorks;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -37,12 +38,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Seeded lives of parts at two gates, with the real use cases, database and chain. The test keeps its own account of what speaks against each part.
- * {@code -Dlives.seed} and {@code -Dlives.parts} (a multiple of 50) choose others.
+ * {@code -Dseed} and {@code -Dlives.parts} (a multiple of 50) choose others.
  */
 @Tag("deep-databases")
 @Tag("always")
 class GateLivesIT {
-    private static final long SEED = Long.getLong("lives.seed", 22);
+    private static final long SEED = TestSeed.or(22);
     private static final int PARTS = TestSize.of("lives.parts", 1_000, 500);
     private static final int LOOSE = PARTS / 5 * 4;
     private static final int IN_A_CASE = 5;

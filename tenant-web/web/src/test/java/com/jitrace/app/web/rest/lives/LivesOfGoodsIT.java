@@ -10,6 +10,7 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -46,7 +47,7 @@ class LivesOfGoodsIT {
 
     private final TestBrand brand = TestBrand.fresh("Lively");
     private final ApiClient admin = brand.admin;
-    private final RandomGenerator random = new SplittableRandom(Long.getLong("lives.seed", 37));
+    private final RandomGenerator random = new SplittableRandom(TestSeed.or(37));
     private final Map<String, ApiClient> parties = new LinkedHashMap<>(Map.of(brand.party, admin));
     private final List<Life> lives = new ArrayList<>();
     private final Map<Life.Step, Integer> steps = new EnumMap<>(Life.Step.class);
