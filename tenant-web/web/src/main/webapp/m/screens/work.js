@@ -77,9 +77,16 @@ const signIn = () => h('a.btn', { href: '/console/signin.xhtml', target: '_blank
 
 const isRecent = scan => scan.recordedAt > Date.now() - HANDING_MILLIS;
 
-async function handToBuyer(screen, scan) {
+function askForHiddenCode(screen, scan) {
+  const fields = form('work.hand', data => handToBuyer(screen, scan, data.get('inner')), codeField('inner'));
+  screen.show(card('work.hand', text('refused.HIDDEN_CODE_NEEDED'), fields), button('work.hand.done', screen.again, '.plain'));
+}
+
+async function handToBuyer(screen, scan, inner) {
   const code = await codeOf(scan.code);
-  const { url, expires } = await ask('receipt-codes', { code }, { credentials: 'same-origin' });
+  const receipt = await ask('receipt-codes', { code, inner }, { credentials: 'same-origin' }).catch(expecting('HIDDEN_CODE_NEEDED'));
+  if (!receipt) return askForHiddenCode(screen, scan);
+  const { url, expires } = receipt;
   screen.show(
     card('work.hand', text('work.hand.how'), await square(url), h('p.code', code), aside('work.hand.until', minute(expires))),
     button('work.hand.done', screen.again),

@@ -17,6 +17,8 @@ public enum AlertKind {
     ENDED_PARTNER(false),
     /** A partner tried to receive or sell goods that the record has with another. */
     REFUSED_ATTEMPT(true),
+    /** A partner took back items that another had sold. */
+    FOREIGN_RETURN(true),
     /** A buyer tried to register an unsold item far from where the record has it. */
     FAR_REGISTRATION(true),
     /** A buyer knew the hidden code of an item that is not released. */

@@ -4,6 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ForeignReturnRows;
 
 /** Says in SQL which items an alert is about. */
 final class AlertStretches {
@@ -28,6 +29,7 @@ final class AlertStretches {
                         "SELECT ref, first_index, last_index, place AS places, holder FROM refused_attempt WHERE party = ? AND ref = ?",
                         finding.partner(),
                         goods.ref());
+            case FOREIGN_RETURN -> ForeignReturnRows.of(finding.partner(), goods.ref());
             case NOT_ARRIVED ->
                 Sql.of(
                         "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"

@@ -23,6 +23,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.Session;
 
 /** Lets a brand ask the partner that an alert names, one question at a time. */
@@ -97,7 +98,8 @@ public class AskingPartners {
     /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
     private BrandQuestion.AskedGoods goods(Session session, Alert alert) {
         CaseItems items = new CaseFacts(session, alert, unitOfWork.now()).items();
-        boolean scanned = alert.finding().kind() == AlertKind.REFUSED_ATTEMPT;
+        boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
+                .contains(alert.finding().kind());
         List<ItemLine> lines = items.lines().stream()
                 .filter(line -> scanned || line.holder().isEmpty())
                 .map(line ->

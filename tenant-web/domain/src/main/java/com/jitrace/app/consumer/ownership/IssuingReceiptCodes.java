@@ -39,12 +39,16 @@ public class IssuingReceiptCodes {
         this.base = base;
     }
 
-    /** A second code for a sale replaces the first. An unknown code is answered like another shop's sale, so that codes cannot be guessed here. */
-    public OwnerAnswer<ReceiptCode> issue(String scanned) {
+    /**
+     * A second code for a sale replaces the first. An unknown code is answered like another shop's sale, so that codes cannot be guessed here.
+     *
+     * @param hiddenCode needed only for an item that a partner took back without having sold it; otherwise ""
+     */
+    public OwnerAnswer<ReceiptCode> issue(String scanned, String hiddenCode) {
         return LabelText.code(scanned)
-                .flatMap(code -> items.find(code.value()))
+                .flatMap(items::findUpToDate)
                 .filter(this::isJustSoldHere)
-                .map(this::issueFor)
+                .map(item -> issueFor(item, hiddenCode))
                 .orElseGet(OwnerRefusal.NOT_JUST_SOLD::answer);
     }
 
@@ -58,8 +62,17 @@ public class IssuingReceiptCodes {
                 .isPresent();
     }
 
-    private OwnerAnswer<ReceiptCode> issueFor(OwnableItem item) {
-        Optional<OwnerRefusal> obstacle = ClaimingItems.obstacle(item.verdict());
+    /** Wrong codes are not counted: only the signed-in seller can try, and its brand has an alert about the item. */
+    private Optional<OwnerRefusal> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
+        if (!item.hadForeignReturn() || relay.read(item, session -> items.isHiddenCode(session, item, hiddenCode))) {
+            return Optional.empty();
+        }
+        return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);
+    }
+
+    private OwnerAnswer<ReceiptCode> issueFor(OwnableItem item, String hiddenCode) {
+        Optional<OwnerRefusal> obstacle =
+                ClaimingItems.obstacle(item.verdict()).or(() -> withoutProofOfPossession(item, hiddenCode));
         if (obstacle.isPresent()) {
             return obstacle.get().answer();
         }

@@ -52,6 +52,14 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
                 .filter(sale -> verdict.sale().isPresent() && !verdict.isSoldByBuyersWord());
     }
 
+    /** Whether a partner ever took it back that had not sold it. Later steps do not change that, because they need only its number. */
+    boolean hadForeignReturn() {
+        return verdict.events().stream()
+                .anyMatch(event -> event.act().equals("return")
+                        && !event.author().equals(brandParty)
+                        && !event.author().equals(event.prior().custodian()));
+    }
+
     /** Whether the owner whom this entry made still has the item. */
     public boolean isOwnedSince(String entry) {
         return verdict.owner()

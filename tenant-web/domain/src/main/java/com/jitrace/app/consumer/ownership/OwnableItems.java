@@ -5,12 +5,15 @@ import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.projection.AwaitingProjection;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Finds the item of an owner's request. The brand follows from the code, as for a verdict. */
 @ApplicationScoped
@@ -19,13 +22,20 @@ public class OwnableItems {
     private final Proving proving;
     private final Organisations organisations;
     private final CodeLookup codes;
+    private final AwaitingProjection projection;
 
     @Inject
-    OwnableItems(Verifying verifying, Proving proving, Organisations organisations, CodeLookup codes) {
+    OwnableItems(
+            Verifying verifying,
+            Proving proving,
+            Organisations organisations,
+            CodeLookup codes,
+            AwaitingProjection projection) {
         this.verifying = verifying;
         this.proving = proving;
         this.organisations = organisations;
         this.codes = codes;
+        this.projection = projection;
     }
 
     /** Empty if no brand issued the code; throws if the record is out of reach. */
@@ -45,6 +55,17 @@ public class OwnableItems {
                                 .findParty(item.brand(), item.brand())
                                 .orElseThrow()
                                 .id()));
+    }
+
+    /** The same once the brand's record has what is final for its partners, such as the sale of this item. */
+    Optional<OwnableItem> findUpToDate(Code code) {
+        codes.locate(code).ifPresent(item -> projection.await(item.brand()));
+        return find(code.value());
+    }
+
+    /** @param brand a transaction on the database of the item's brand */
+    boolean isHiddenCode(Session brand, OwnableItem item, String typed) {
+        return codes.isHiddenCode(brand, item.issued(), typed);
     }
 
     public Optional<OwnableItem> find(ItemName name) {

@@ -33,6 +33,7 @@ public enum OwnerRefusal {
     RECEIPT_NEEDED,
     RECEIPT_ENDED,
     NOT_JUST_SOLD,
+    HIDDEN_CODE_NEEDED,
     RULES_TOO_OLD;
 
     public <T> OwnerAnswer<T> answer() {

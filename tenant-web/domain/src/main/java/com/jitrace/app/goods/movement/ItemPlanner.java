@@ -13,6 +13,7 @@ import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
@@ -178,12 +179,21 @@ class ItemPlanner {
     }
 
     MovementPlan takeBack(SignedIn who, ReturnGoods command, Map<String, String> values) {
-        return plan(
-                who,
-                resolver.inPortions(who.organisation(), command.goods()),
-                recording.now("return", command.where()),
-                values,
-                (share, details) -> List.of(new Return(share.goods(), details)));
+        Recording.Event event = recording.now("return", command.where());
+        ResolvedSelection goods = resolver.inPortions(who.organisation(), command.goods());
+        return judge(who, event, goods, new StepInput("", "", values, scanned(command.goods(), goods)))
+                .plan(
+                        event,
+                        (session, judged) -> recording.write(
+                                session,
+                                who,
+                                judged,
+                                goods.shares(),
+                                (share, details) -> List.of(new Return(share.goods(), details))));
+    }
+
+    private static Pieces scanned(Selection selection, ResolvedSelection goods) {
+        return selection instanceof Selection.Codes ? BrandShare.looseItemsOf(goods.shares()) : Pieces.NONE;
     }
 
     MovementPlan step(SignedIn who, RecordStep command, Map<String, String> values) {
@@ -191,8 +201,9 @@ class ItemPlanner {
             return MovementPlan.refused("", "packs.no-step");
         }
         Recording.Event event = recording.now("observe", command.where());
-        ResolvedSelection goods = resolver.asItems(who.organisation(), command.goods());
-        StepInput input = new StepInput(command.step(), "", values, command.goods() instanceof Selection.Codes);
+        ResolvedSelection named = resolver.inPortions(who.organisation(), command.goods());
+        ResolvedSelection goods = resolver.asItems(who.organisation(), named);
+        StepInput input = new StepInput(command.step(), "", values, scanned(command.goods(), named));
         return judge(who, event, goods, input)
                 .plan(
                         event,

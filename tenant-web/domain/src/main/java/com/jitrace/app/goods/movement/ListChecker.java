@@ -193,13 +193,16 @@ class ListChecker {
             List<MovementList.Row> rows,
             Predicate<Refusal> mended,
             Map<Integer, Refusal> refusals) {
-        Function<List<MovementList.Row>, List<Refusal>> ask = some -> rules.refusals(
-                who.organisation(),
-                Movement.ofEachItem(act, way.region(), shares(who, some))
-                        .to(way.addressee())
-                        .on(way.day())
-                        .with(StepInput.of(way.lot(), Map.of())),
-                mended);
+        Function<List<MovementList.Row>, List<Refusal>> ask = some -> {
+            List<BrandShare> shares = shares(who, some);
+            return rules.refusals(
+                    who.organisation(),
+                    Movement.ofEachItem(act, way.region(), shares)
+                            .to(way.addressee())
+                            .on(way.day())
+                            .with(StepInput.ofScans(way.lot(), shares)),
+                    mended);
+        };
         List<MovementList.Row> open = rows;
         while (!open.isEmpty()) {
             List<Refusal> found = ask.apply(open);

@@ -27,7 +27,7 @@ public record MovementList(String act, List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /** The subject of a row: an item, or a unit by its SSCC or id. */
+    /** The subject of a row: an item that was named by its code, or a unit by its SSCC or id. */
     public record Named(Optional<IssuedItem> item, String unit) {}
 
     /**

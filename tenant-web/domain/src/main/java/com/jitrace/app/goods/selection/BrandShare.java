@@ -20,6 +20,12 @@ public record BrandShare(Party party, boolean own, Goods goods, Set<String> prod
         return goods instanceof Goods.Loose loose ? loose.items() : List.of();
     }
 
+    /** The items that the shares name one by one. */
+    public static Pieces looseItemsOf(List<BrandShare> parts) {
+        return Pieces.ofItems(
+                parts.stream().flatMap(part -> part.items().stream()).toList());
+    }
+
     /** The units that the shares name, without duplicates. */
     public static List<String> unitsOf(List<BrandShare> parts) {
         return parts.stream()

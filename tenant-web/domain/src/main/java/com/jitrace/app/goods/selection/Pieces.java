@@ -75,6 +75,11 @@ public final class Pieces {
         return new Pieces(all);
     }
 
+    public boolean contains(String ref, Run.Span span) {
+        BitSet bits = byRef.get(ref);
+        return bits != null && bits.nextClearBit(span.first()) > span.last();
+    }
+
     public boolean isEmpty() {
         return byRef.isEmpty();
     }

@@ -51,7 +51,10 @@ public class SelectionResolver {
 
     /** The same with the items of units in place of the units, each item once. */
     public ResolvedSelection asItems(OrganisationId self, Selection selection) {
-        ResolvedSelection named = inPortions(self, selection);
+        return asItems(self, inPortions(self, selection));
+    }
+
+    public ResolvedSelection asItems(OrganisationId self, ResolvedSelection named) {
         List<BrandShare> shares = new ArrayList<>();
         Pieces taken = Pieces.NONE;
         for (BrandShare share : named.shares()) {

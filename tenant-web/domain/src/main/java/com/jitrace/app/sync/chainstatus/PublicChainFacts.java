@@ -43,6 +43,17 @@ public class PublicChainFacts {
         return network.get(chain);
     }
 
+    /** Whether this node alone certifies blocks; false when its state cannot be read. */
+    public boolean isOnlyValidator() {
+        try {
+            NetworkState state = network();
+            return state.validating() && state.validators().size() == 1;
+        } catch (RuntimeException e) {
+            LOG.log(Level.FINE, "the validators could not be read", e);
+            return false;
+        }
+    }
+
     /** An item's page must not fail with the node, so the genesis answers when the node's state cannot be read. */
     public boolean hasOneValidator() {
         try {

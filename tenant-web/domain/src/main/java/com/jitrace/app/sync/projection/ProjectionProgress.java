@@ -37,8 +37,8 @@ public class ProjectionProgress {
         this.databases = databases;
     }
 
-    void routed(long height, long time, Map<OrganisationId, Long> concerned) {
-        concerned.forEach((organisation, last) -> dueHeights.merge(organisation, last, Math::max));
+    void routed(long height, long time, Map<OrganisationId, BlockAudience.Share> concerned) {
+        concerned.forEach((organisation, share) -> dueHeights.merge(organisation, share.height(), Math::max));
         routed = new Block(height, time);
     }
 

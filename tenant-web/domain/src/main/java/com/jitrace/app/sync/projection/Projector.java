@@ -21,15 +21,21 @@ public class Projector {
     private final RoutingBlocks routing;
     private final BackgroundExecutor background;
     private final ReadModelFollower follower;
+    private final ProjectionBarrier barrier;
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
     private final OrganisationQueue due = new OrganisationQueue(1);
     private final ReentrantLock catchingUp = new ReentrantLock();
 
     @Inject
-    Projector(RoutingBlocks routing, BackgroundExecutor background, ReadModelFollower follower) {
+    Projector(
+            RoutingBlocks routing,
+            BackgroundExecutor background,
+            ReadModelFollower follower,
+            ProjectionBarrier barrier) {
         this.routing = routing;
         this.background = background;
         this.follower = follower;
+        this.barrier = barrier;
     }
 
     /** Routes the new blocks. The read models that they concern have to {@link #followNext} then, except those that stay {@link #behind}. */
@@ -98,11 +104,12 @@ public class Projector {
     /** An organisation whose database fails is left {@link #behind}, and the others go on. */
     void tryToFollow(OrganisationId organisation, boolean recheck) {
         try {
-            follower.follow(organisation, recheck);
+            follow(organisation, recheck);
             if (behind.remove(organisation)) {
                 LOG.log(Level.INFO, "the read model of organisation {0} is up to date again", organisation.value());
             }
         } catch (RuntimeException e) {
+            barrier.stalled(organisation);
             if (behind.add(organisation)) {
                 LOG.log(
                         Level.WARNING,
@@ -116,12 +123,21 @@ public class Projector {
     /** Deletes the organisation's read model and projects it again from the blocks that concern it; returns the digest of its rows. */
     public String rebuild(OrganisationId organisation) {
         announce();
-        return follower.rebuild(organisation);
+        barrier.stalled(organisation);
+        String digest = follower.rebuild(organisation);
+        follow(organisation, false);
+        return digest;
     }
 
     /** Brings one organisation's read model up to the newest certified block; call it outside any transaction. */
     public void follow(OrganisationId organisation) {
         announce();
-        follower.follow(organisation, false);
+        follow(organisation, false);
+    }
+
+    private void follow(OrganisationId organisation, boolean recheck) {
+        long routed = barrier.routedHeight();
+        follower.follow(organisation, recheck);
+        barrier.followed(organisation, routed);
     }
 }

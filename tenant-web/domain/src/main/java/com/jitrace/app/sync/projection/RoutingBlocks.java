@@ -11,8 +11,10 @@ import com.jitrace.chain.gateway.Head;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.hibernate.Session;
@@ -20,12 +22,13 @@ import org.hibernate.Session;
 /** Projects new blocks into the control database, and finds the organisations that they concern. */
 @ApplicationScoped
 class RoutingBlocks {
-    private record Routed(long height, Map<OrganisationId, Long> concerned) {}
+    private record Routed(long height, Map<OrganisationId, BlockAudience.Share> concerned) {}
 
     private final Databases databases;
     private final ParsedBlocks blocks;
     private final OrganisationActivity activity;
     private final ProjectionProgress progress;
+    private final ProjectionBarrier barrier;
     private final ReentrantLock routing = new ReentrantLock();
 
     /** The last block whose audience this node has woken; at a start, {@link FollowingChore} finds those that earlier blocks left behind. */
@@ -33,11 +36,16 @@ class RoutingBlocks {
 
     @Inject
     RoutingBlocks(
-            Databases databases, ParsedBlocks blocks, OrganisationActivity activity, ProjectionProgress progress) {
+            Databases databases,
+            ParsedBlocks blocks,
+            OrganisationActivity activity,
+            ProjectionProgress progress,
+            ProjectionBarrier barrier) {
         this.databases = databases;
         this.blocks = blocks;
         this.activity = activity;
         this.progress = progress;
+        this.barrier = barrier;
     }
 
     /** Routes up to the newest certified block, and passes on each organisation that has to follow. */
@@ -54,6 +62,7 @@ class RoutingBlocks {
                                 ? head.time()
                                 : blocks.at(routed.height()).time(),
                         routed.concerned());
+                barrier.routed(routed.height(), routed.concerned());
                 routed.concerned().keySet().forEach(wake);
             }
         } finally {
@@ -65,6 +74,8 @@ class RoutingBlocks {
     private Routed routeSome(Session session, long head) {
         ControlCursor cursor = session.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
         long from = announced.orElse(cursor.routedHeight());
+        boolean routedElsewhere = from < cursor.routedHeight();
+        Set<String> receivers = new HashSet<>();
         BlockLimit limit = new BlockLimit();
         while (cursor.routedHeight() < head && !limit.isReached()) {
             BlockPart block = blocks.at(cursor.routedHeight() + 1);
@@ -72,12 +83,13 @@ class RoutingBlocks {
                 BatchOwners.apply(session, block);
                 cursor.moveTo(block.height());
             }
-            new BlockRouter(session, block).route();
+            receivers.addAll(new BlockRouter(session, block).route());
             cursor.routed(block.height());
             limit.count(block);
         }
         long reached = Math.min(head, cursor.routedHeight());
-        Map<OrganisationId, Long> concerned = new BlockAudience(session).organisations(from, reached);
+        Map<OrganisationId, BlockAudience.Share> concerned = new BlockAudience(session)
+                .organisations(from, reached, party -> routedElsewhere || receivers.contains(party));
         activity.noteUse(session, concerned.keySet());
         return new Routed(reached, concerned);
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -61,21 +62,41 @@ public record BlockAudience(Session control) {
                         .collect(Collectors.toSet()));
     }
 
-    /** The organisations that the blocks after one height and up to another concern, each with the last of these blocks. */
-    public Map<OrganisationId, Long> organisations(long after, long upTo) {
+    /**
+     * How some blocks concern an organisation.
+     *
+     * @param height of the last of them that does
+     * @param byOthers false if they concern it only by its own entries
+     */
+    public record Share(long height, boolean byOthers) {
+        Share and(Share other) {
+            return new Share(Math.max(height, other.height), byOthers || other.byOthers);
+        }
+    }
+
+    /**
+     * The organisations that the blocks after one height and up to another concern.
+     *
+     * @param isReceiver whether entries of other authors in these blocks concern a party
+     */
+    public Map<OrganisationId, Share> organisations(long after, long upTo, Predicate<String> isReceiver) {
         Sql blocks = Sql.of("a.height > ? AND a.height <= ?", after, upTo);
         String from =
                 " FROM block_audience a FORCE INDEX (block_audience_height) STRAIGHT_JOIN party p ON p.id = a.party";
         return Sql.of(
-                        "SELECT p.organisation_id, MAX(a.height)" + from
-                                + " WHERE ? GROUP BY p.organisation_id UNION ALL SELECT q.organisation_id, MAX(a.height)"
+                        "SELECT p.organisation_id, MAX(a.height), p.id, 0" + from
+                                + " WHERE ? GROUP BY p.organisation_id, p.id UNION ALL SELECT q.organisation_id, MAX(a.height), MAX(p.id), 1"
                                 + from
                                 + " STRAIGHT_JOIN party q ON q.tenant_id = p.organisation_id WHERE ? AND a.for_partners = 1 GROUP BY q.organisation_id",
                         blocks,
                         blocks)
-                .list(control, row -> Map.entry(new OrganisationId(row.getString(1)), row.getLong(2)))
+                .list(
+                        control,
+                        row -> Map.entry(
+                                new OrganisationId(row.getString(1)),
+                                new Share(row.getLong(2), row.getBoolean(4) || isReceiver.test(row.getString(3)))))
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Share::and));
     }
 
     /** The height of the last block that concerns these parties; 0 if none does. */

@@ -25,6 +25,7 @@ import com.jitrace.chain.entry.Stock;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,15 +47,21 @@ public final class BlockRouter {
         this.goods = new RoutedGoods(control, subjects, block);
     }
 
-    public void route() {
+    /** Returns the parties that entries of other authors concern. */
+    public Set<String> route() {
+        Set<String> receivers = new HashSet<>();
         Map<BlockAudience.Reader, BitSet> entries = new HashMap<>();
         for (int number = 0; number < block.entries().size(); number++) {
             for (BlockAudience.Reader reader : readers(block.entries().get(number))) {
                 entries.computeIfAbsent(reader, first -> new BitSet()).set(number);
+                if (!reader.party().equals(block.entries().get(number).author())) {
+                    receivers.add(reader.party());
+                }
             }
         }
         goods.flush();
         new BlockAudience(control).store(block.height(), entries);
+        return receivers;
     }
 
     private List<BlockAudience.Reader> readers(EntryPosition line) {

@@ -75,7 +75,7 @@ public record TestOwner(String code, SecretKey secret) {
 
     /** Call it as the seller. */
     OwnerAnswer<IssuingReceiptCodes.ReceiptCode> receiptCode() {
-        return APPLICATION.the(IssuingReceiptCodes.class).issue(code);
+        return APPLICATION.the(IssuingReceiptCodes.class).issue(code, "");
     }
 
     OwnerAnswer<Long> claimByReceipt(OwnerAnswer<IssuingReceiptCodes.ReceiptCode> receipt) {

@@ -4,6 +4,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.ProjectionFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import jakarta.servlet.DispatcherType;
@@ -75,6 +76,8 @@ final class TestSite {
         web.addFilter(application.the(BrandDomainFilter.class), "/*", requests);
         web.addFilter(application.the(SupportFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);
+        web.addFilter(application.the(ProjectionFilter.class), "/api/*", requests);
+        web.addFilter(application.the(ProjectionFilter.class), "/epcis/*", requests);
         web.addFilter(application.the(Idempotency.class), "/api/*", requests);
         ResourceConfig resources = new ResourceConfig(Set.copyOf(WebBeans.resourcesAndProviders()))
                 .property(ServerProperties.WADL_FEATURE_DISABLE, true);

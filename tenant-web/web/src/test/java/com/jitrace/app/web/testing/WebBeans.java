@@ -15,6 +15,7 @@ import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.rest.DescriptionServlet;
 import com.jitrace.app.web.sdk.SdkServlet;
 import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.ProjectionFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -61,6 +62,7 @@ public final class WebBeans implements Extension {
             CodeGuessLimiter.class,
             HiddenCodeLimiter.class,
             Idempotency.class,
+            ProjectionFilter.class,
             LinkAnswers.class,
             LegalLinks.class,
             BrandDomainFilter.class,

@@ -120,7 +120,7 @@ class StepRehearsal {
                 way.addressee(),
                 true,
                 Optional.empty(),
-                new StepInput("", "", Map.of(), false));
+                StepInput.ofScans("", goods.shares()));
         return rules.judge(self, movement, mended).refusals().stream()
                 .filter(mended.negate())
                 .toList();

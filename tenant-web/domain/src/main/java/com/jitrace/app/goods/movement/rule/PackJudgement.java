@@ -120,7 +120,8 @@ final class PackJudgement {
             ItemState state = group.run().state();
             if (state.status().equals(ItemState.SOLD)
                     && businessStep(group).orElseThrow().afterSale()) {
-                if (!share.own() && !input.byCodes()) {
+                if (!share.own()
+                        && !input.scanned().contains(group.ref(), group.run().span())) {
                     refusals.add(new Refusal("", "packs.scan-sold"));
                 }
             } else if (!isHeld(share, state)) {

@@ -40,7 +40,7 @@ public class AlertsPage {
         public String icon() {
             return switch (alert.finding().kind()) {
                 case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, UNRELEASED_REGISTRATION -> "twin";
-                case DIVERSION, REFUSED_ATTEMPT, ENDED_PARTNER -> "turn";
+                case DIVERSION, REFUSED_ATTEMPT, FOREIGN_RETURN, ENDED_PARTNER -> "turn";
                 case NOT_ARRIVED, LATE_SHIPMENT, MISSING_GOODS_CHECKED -> "truck";
                 case UNRELEASED_GOODS_CHECKED, CANCELLED_GOODS_CHECKED -> "code";
                 case CONSUMER_REPORT -> "say";

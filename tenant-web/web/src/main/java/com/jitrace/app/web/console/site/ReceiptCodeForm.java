@@ -18,6 +18,7 @@ public class ReceiptCodeForm {
     private final IssuingReceiptCodes issuing;
     private final Shell shell;
     private String code = "";
+    private String hiddenCode = "";
     private List<QrPicture> pictures = List.of();
 
     @Inject
@@ -28,18 +29,27 @@ public class ReceiptCodeForm {
 
     /** Stays on the page, so that the secret is in no address. */
     public void issue() throws WriterException {
-        switch (issuing.issue(code)) {
+        switch (issuing.issue(code, hiddenCode)) {
             case OwnerAnswer.Granted<IssuingReceiptCodes.ReceiptCode> issued ->
                 pictures = List.of(QrPicture.of(issued.value().url()));
             case OwnerAnswer.Refused<IssuingReceiptCodes.ReceiptCode> refused ->
                 shell.refuse(shell.say("m.refused." + refused.reason()));
         }
         code = "";
+        hiddenCode = "";
     }
 
     /** The code that was just issued, or none. */
     public List<QrPicture> pictures() {
         return pictures;
+    }
+
+    public String getHiddenCode() {
+        return hiddenCode;
+    }
+
+    public void setHiddenCode(@Nullable String hiddenCode) {
+        this.hiddenCode = hiddenCode == null ? "" : hiddenCode;
     }
 
     public String getCode() {

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -23,7 +24,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public class ReceiptCodesResource {
     public record ReceiptCodeRequest(
             @Schema(description = "The item's code, or the address on its label")
-            String code) {}
+            String code,
+
+            @Schema(description = "The hidden code; needed if a partner took the item back without having sold it")
+            Optional<String> inner) {}
 
     public record ReceiptCodeAnswer(
             @Schema(description = "A secret for the buyer: it registers the item")
@@ -43,7 +47,8 @@ public class ReceiptCodesResource {
             description =
                     "For the seller, within 30 minutes after the sale became final. A second code replaces the first.")
     public ReceiptCodeAnswer issue(ReceiptCodeRequest request) {
-        IssuingReceiptCodes.ReceiptCode code = OwnerCalls.granted(issuing.issue(request.code()));
+        IssuingReceiptCodes.ReceiptCode code =
+                OwnerCalls.granted(issuing.issue(request.code(), request.inner().orElse("")));
         return new ReceiptCodeAnswer(code.url(), code.expires().toString());
     }
 }

@@ -119,6 +119,20 @@ class PackRulesIT {
     }
 
     @Test
+    void theLabelOfACaseDoesNotStandForItemsThatOthersSoldOutOfIt() {
+        release();
+        String unit = ADMIN.record("packings", bikes.items(0, 1).in("DE-HH")).getString("unit");
+        BRAND.partner().holds(Body.of("unit", unit));
+        BRAND.partner().delivers(Body.of("unit", unit));
+        ADMIN.record("receipts", Body.of("unit", unit).in("DE-HH"));
+        ADMIN.record("sales", bikes.items(0, 1).in("DE-HH"));
+
+        assertThat(SHOP.post("steps", Body.codes(unit).in("DE-HH").and("step", "bike.repair"))
+                        .faults())
+                .containsExactly("packs.scan-sold");
+    }
+
+    @Test
     void aStepNeedsTheGoodsInHandAndItsValues() {
         release();
         ADMIN.record("sales", bikes.items(0, 0).in("DE-HH"));

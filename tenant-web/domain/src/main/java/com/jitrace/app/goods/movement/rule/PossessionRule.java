@@ -1,0 +1,74 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.goods.movement.FreshReads;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import org.hibernate.Session;
+
+/**
+ * Item numbers are public, and the chain takes a return from any authorised partner. So a partner must send the codes of items that it does not
+ * hold, was not sent and did not sell. Pending steps do not count, because the chain may refuse them.
+ */
+@ApplicationScoped
+class PossessionRule implements MovementRule {
+    private final FreshReads reads;
+
+    @Inject
+    PossessionRule(FreshReads reads) {
+        this.reads = reads;
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.CUSTODY;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, String act) {
+        return act.equals("return");
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        List<BlockedGoods> blocked = new ArrayList<>();
+        for (BrandShare share : movement.shares()) {
+            Pieces byNumbers =
+                    Pieces.ofItems(share.items()).without(movement.input().scanned());
+            if (!share.own() && !byNumbers.isEmpty()) {
+                blocked.addAll(reads.confirmed(
+                        self, session -> ofOthers(session, share.party().id(), byNumbers)));
+            }
+        }
+        return BlockedGoods.refusals(blocked);
+    }
+
+    /** The custodian of a sold item is its seller. */
+    private static List<BlockedGoods> ofOthers(Session session, String party, Pieces named) {
+        RunBuffer certified = new RunBuffer(session, RunTable.READ_MODEL);
+        certified.preload(named.items());
+        Pieces own = Pieces.of(named.stretches().stream()
+                .flatMap(some -> certified.within(some.ref(), some.span()).stream()
+                        .filter(run -> run.state().custodian().equals(party)
+                                || run.state().addressee().equals(party))
+                        .map(run -> new Pieces.Stretch(some.ref(), run.span())))
+                .toList());
+        return named.without(own).stretches().stream()
+                .map(some -> NamedGoods.items(
+                        some.ref(), some.span().first(), some.span().last()))
+                .map(goods -> BlockedGoods.of(BlockReason.CODES_NEEDED, goods, ""))
+                .toList();
+    }
+}

@@ -1,0 +1,96 @@
+package com.jitrace.app.sync.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.launcher.process.Deadline;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A call that waits although it should not runs into the timeout. */
+@Timeout(120)
+class ProjectionBarrierTest {
+    private static final OrganisationId SHOP = new OrganisationId("a".repeat(32));
+    private static final OrganisationId OTHER = new OrganisationId("b".repeat(32));
+
+    private final ProjectionBarrier barrier = new ProjectionBarrier();
+
+    @Test
+    void aRequestWaitsForItsBlockAndNotForLaterOnes() throws InterruptedException {
+        Thread request = waiting(1);
+        shipToShop(1);
+        shipToShop(2);
+        barrier.followed(SHOP, 1);
+        request.join();
+
+        Thread next = waiting(2);
+        barrier.followed(SHOP, 2);
+        next.join();
+    }
+
+    @Test
+    void aSlowReadModelDelaysNobodyElseAndItsOwnRequestsOnce() throws InterruptedException {
+        shipToShop(1);
+        pass(OTHER, 1);
+        barrier.await(SHOP, 1, Duration.ofMillis(1));
+        shipToShop(2);
+        pass(SHOP, 2);
+
+        barrier.followed(SHOP, 2);
+        shipToShop(3);
+        Thread request = waiting(3);
+        barrier.stalled(SHOP);
+        request.join();
+    }
+
+    @Test
+    void aNodeThatIsCutOffWaitsOnce() throws InterruptedException {
+        barrier.await(SHOP, 5, Duration.ofMillis(1));
+        pass(OTHER, 6);
+
+        barrier.routed(6, Map.of());
+        Thread request = waiting(7);
+        barrier.routed(7, Map.of());
+        request.join();
+    }
+
+    @Test
+    void onlyANodeThatMayLackBlocksAsksTheDatabase() {
+        TestApplication application = TestApplication.running();
+        OrganisationId brand = TestOrganisation.brand(application, "Two nodes").id();
+        long head = application.the(ChainGateway.class).head().height();
+        barrier.routed(head - 1, Map.of());
+        AwaitingProjection second = new AwaitingProjection(
+                barrier, new SlowNode(head - 1, head).gateway(), () -> false, application.the(Databases.class));
+
+        assertThat(second.finalHeight()).isEqualTo(head);
+        assertThat(application
+                        .count(() -> application.the(AwaitingProjection.class).await(brand))
+                        .statements())
+                .isEqualTo(application.count(() -> {}).statements());
+    }
+
+    private void shipToShop(long height) {
+        barrier.routed(height, Map.of(SHOP, new BlockAudience.Share(height, true)));
+    }
+
+    private void pass(OrganisationId organisation, long height) {
+        assertThatNoException().isThrownBy(() -> barrier.await(organisation, height, Duration.ofHours(1)));
+    }
+
+    private Thread waiting(long height) {
+        Thread request = Thread.ofPlatform().daemon().start(() -> pass(SHOP, height));
+        Deadline.await(
+                Duration.ofMinutes(1), () -> !request.isAlive() || request.getState() == Thread.State.TIMED_WAITING);
+        assertThat(request.isAlive()).as("waits for block %d", height).isTrue();
+        return request;
+    }
+}

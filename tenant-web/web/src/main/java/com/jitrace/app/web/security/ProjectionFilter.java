@@ -1,0 +1,30 @@
+package com.jitrace.app.web.security;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.sync.projection.AwaitingProjection;
+import jakarta.inject.Inject;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import java.io.IOException;
+
+/** Holds a signed-in request until its organisation's read model has what is final for others, such as a shipment to it. */
+public class ProjectionFilter implements Filter {
+    private final CurrentUser user;
+    private final AwaitingProjection projection;
+
+    @Inject
+    public ProjectionFilter(CurrentUser user, AwaitingProjection projection) {
+        this.user = user;
+        this.projection = projection;
+    }
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        user.who().ifPresent(who -> projection.await(who.organisation()));
+        chain.doFilter(request, response);
+    }
+}
