@@ -12,11 +12,6 @@ final class AuthenticatorApp {
 
     private AuthenticatorApp() {}
 
-    /** The code of the next step, which is accepted too and lasts longest. */
-    static String nextCode(String secret) throws GeneralSecurityException {
-        return code(secret, 1);
-    }
-
     static String code(String secret, int stepsAhead) throws GeneralSecurityException {
         byte[] number = secret.chars()
                 .mapToObj(sign -> BigInteger.valueOf(sign < 'A' ? sign - '2' + 26 : sign - 'A'))

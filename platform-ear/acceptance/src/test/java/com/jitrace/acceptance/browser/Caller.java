@@ -28,15 +28,19 @@ final class Caller implements Site {
     private final HttpClient http =
             HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
     private final String url;
-    private final String key;
+    private final Map<String, String> headers;
 
     Caller(String url) {
-        this(url, "");
+        this(url, Map.of());
     }
 
     Caller(String url, String key) {
+        this(url, Map.of("Authorization", "Bearer " + key));
+    }
+
+    Caller(String url, Map<String, String> headers) {
         this.url = url;
-        this.key = key;
+        this.headers = headers;
     }
 
     @Override
@@ -84,7 +88,8 @@ final class Caller implements Site {
 
     private HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
-        return key.isEmpty() ? request : request.header("Authorization", "Bearer " + key);
+        headers.forEach(request::header);
+        return request;
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {

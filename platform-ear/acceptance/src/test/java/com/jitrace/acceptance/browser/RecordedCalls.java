@@ -36,7 +36,6 @@ final class RecordedCalls {
     private static final Duration CERTIFIED_WITHIN = Duration.ofSeconds(60);
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
     private static final JsonPrimitive ANYTHING = new JsonPrimitive("?");
-    private static final int NOTHING_DONE = 422;
 
     private final Map<String, Caller> byRole;
     private final Map<String, String> kept = new HashMap<>();
@@ -47,18 +46,16 @@ final class RecordedCalls {
         byRole.put("anybody", anybody);
     }
 
-    /** Does nothing for a release without a recording. */
     void getTheirAnswersAgain(String release) throws IOException {
         try (InputStream file = RecordedCalls.class.getResourceAsStream("/rest-answers-" + release + ".jsonl")) {
-            if (file != null) {
-                List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .toList();
-                lines.forEach(this::repeat);
-                assertThat(differences).isEmpty();
-                System.out.println(
-                        "released-data: " + release + ": " + lines.size() + " recorded calls get their answers");
-            }
+
+            List<String> lines = new String(
+                            Objects.requireNonNull(file, release).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            lines.forEach(this::repeat);
+            assertThat(differences).isEmpty();
+            System.out.println("released-data: " + release + ": " + lines.size() + " recorded calls get their answers");
         }
     }
 
@@ -86,12 +83,9 @@ final class RecordedCalls {
                 verbAndPath[0], "/api/v1" + verbAndPath[1], file ? text(step, "type") : "application/json", body);
     }
 
-    /** A step that builds on another organisation's is refused until that has reached the caller's database. */
     private static boolean isReady(JsonObject step, HttpResponse<String> answer) {
-        if (step.has("until")) {
-            return Pattern.compile(text(step, "until")).matcher(answer.body()).find();
-        }
-        return answer.statusCode() != NOTHING_DONE || step.get("status").getAsInt() == NOTHING_DONE;
+        return !step.has("until")
+                || Pattern.compile(text(step, "until")).matcher(answer.body()).find();
     }
 
     private void keep(String name, String pattern, HttpResponse<String> answer) {

@@ -1,34 +1,65 @@
 package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.Running;
+import com.jitrace.launcher.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The folder with what one released version left behind; the README beside it describes the files. */
 record Release(Path folder) {
     private static final String DATA = "data.tar.xz";
-    private static final String PACK = "wine-pack.jar";
+    private static final String FIRST = "1b4426f";
+    static final String NEWEST = "ca2e72b4";
 
-    /** The first release is in this folder itself, and each later one in a folder below it. */
-    static List<Release> in(Path all) throws IOException {
-        try (Stream<Path> folders = Files.walk(all.toRealPath(), 1)) {
-            return folders.filter(folder -> Files.exists(folder.resolve(DATA)))
-                    .sorted()
-                    .map(Release::new)
-                    .toList();
-        }
+    static List<String> older() {
+        return List.of(FIRST, "5b19794a");
     }
 
-    /** A new data folder with the release's data and pack. */
+    static Stream<String> all() {
+        return Stream.concat(older().stream(), Stream.of(NEWEST));
+    }
+
+    /** Skips the test if its data are missing. The first release has no folder of its own. */
+    static Release named(String name) {
+        Path folder = Running.root()
+                .resolve("../shared/released")
+                .resolve(name.equals(FIRST) ? "" : name)
+                .normalize();
+        assumeTrue(Files.exists(folder.resolve(DATA)), "no outside data: " + folder);
+        return new Release(folder);
+    }
+
+    /** For commands on a data folder, with the application that the tests run. */
+    static Settings settings(Path home) {
+        Map<String, String> all = Map.of(
+                "JITRACE_ROOT",
+                Running.root().toString(),
+                "JITRACE_HOME",
+                home.toString(),
+                "JITRACE_WAR",
+                System.getProperty("jitrace.war", ""));
+        return Settings.from(name -> all.getOrDefault(name, ""));
+    }
+
+    /** When the release stopped, by a file that its database wrote then; call it before anything opens the folder. */
+    static Instant stoppedAt(Path home) throws IOException {
+        return Files.getLastModifiedTime(home.resolve("db/ib_buffer_pool")).toInstant();
+    }
+
+    /** A new data folder with the release's data and packs. */
     Path unpack() throws IOException, InterruptedException {
         Path home = Running.newHome("old");
         Process tar = new ProcessBuilder("tar", "-xJf", folder.resolve(DATA).toString(), "-C", home.toString())
@@ -36,13 +67,16 @@ record Release(Path folder) {
                 .start();
         assertThat(tar.waitFor()).isZero();
         Path plugins = Files.createDirectories(home.resolve("plugins"));
-        Files.deleteIfExists(plugins.resolve(PACK));
-        Files.copy(pack(), plugins.resolve(PACK));
+        for (Path pack : packs()) {
+            Files.copy(pack, plugins.resolve(pack.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        }
         return home;
     }
 
-    Path pack() {
-        return folder.resolve(PACK);
+    List<Path> packs() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith("-pack.jar")).toList();
+        }
     }
 
     JsonObject contents() throws IOException {

@@ -14,33 +14,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The passwords, API keys and second factors of a release. */
-record ReleasedAccounts(Site site, Release release) {
+record ReleasedAccounts(Site site, Release release, ShiftedClock clock) {
     private static final String FOR_EACH_ROLE = "/api/v1/notices";
     private static final int REFUSED = 401;
 
-    /**
-     * Returns a caller for each role: with its API key while that lasts, and with its session afterwards.
-     *
-     * @param keysEnd the demo issues its keys within minutes of the brand's licence, and for the same time
-     */
-    Map<String, Caller> signInWithPasswordsAndKeys(End keysEnd) throws IOException, GeneralSecurityException {
+    /** Returns a caller with the API key of each role. */
+    Map<String, Caller> signInWithPasswordsAndKeys() throws IOException, GeneralSecurityException {
         Map<String, Caller> byRole = new HashMap<>();
         for (JsonObject account : rows(release.contents(), "signIns")) {
-            byRole.put(text(account, "role"), signIn(text(account, "user"), text(account, "password")));
+            signIn(text(account, "user"), text(account, "password"));
         }
         for (JsonObject key : rows(release.contents(), "apiKeys")) {
             Caller program = new Caller(site.url(), text(key, "key"));
-            int status = program.get(FOR_EACH_ROLE).statusCode();
-            assertThat(status).isIn(200, REFUSED);
-            keysEnd.agreesWith(status == 200, "the API key of " + text(key, "role"));
-            if (keysEnd.isFarAhead()) {
-                byRole.put(text(key, "role"), program);
-            }
+            assertThat(isIn(program)).as("the API key of " + text(key, "role")).isTrue();
+            byRole.put(text(key, "role"), program);
         }
         return byRole;
     }
 
-    private Caller signIn(String login, String password) throws IOException, GeneralSecurityException {
+    Caller signIn(String login, String password) throws IOException, GeneralSecurityException {
         Caller person = withPassword(login, password);
         Optional<JsonObject> app =
                 withApp().filter(account -> text(account, "login").equals(login));
@@ -48,7 +40,7 @@ record ReleasedAccounts(Site site, Release release) {
             assertThat(isIn(person))
                     .as("%s is in with the password alone", login)
                     .isFalse();
-            confirm(person, AuthenticatorApp.nextCode(text(app.get(), "secret")));
+            confirm(person, clock.authenticatorCode(text(app.get(), "secret")));
         }
         assertThat(isIn(person)).as("%s is signed in", login).isTrue();
         return person;

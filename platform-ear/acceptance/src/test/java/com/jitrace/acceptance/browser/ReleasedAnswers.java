@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -26,14 +25,7 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
     /** An upgrade may build the read models anew after the start. */
     private static final Duration OPENED_WITHIN = Duration.ofSeconds(90);
 
-    /** Whether a shipment is late depends on the day. */
-    private static final String OF_THE_MOMENT = "late";
-
-    /** The states that stay when the brand's licence has ended; each other one becomes RETIRED. */
-    private static final Set<String> BEYOND_THE_LICENCE = Set.of("MISTYPED", "UNKNOWN", "RECALLED", "STOLEN", "SOLD");
-
-    /** Returns the end of the brand's last licence, which these entries prove. */
-    End theLogBeginsWithTheCheckpoint() {
+    void theLogBeginsWithTheCheckpoint() {
         String note = text(contents, "checkpoint");
         CheckpointText then = CheckpointText.parse(note.substring(0, note.indexOf("\n\n") + 1))
                 .orElseThrow();
@@ -46,38 +38,24 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
                         .toList()))
                 .as("root of the first %d entries", then.size())
                 .isEqualTo(then.root());
-        return End.at(leaves.stream()
-                .map(Phone::json)
-                .filter(leaf -> text(leaf, "t").equals("licence"))
-                .mapToLong(leaf -> leaf.getAsJsonObject("body").get("until").getAsLong())
-                .max()
-                .orElseThrow());
     }
 
-    void itemsHaveTheirStates(End licence) {
+    void itemsHaveTheirStates() {
         for (JsonObject item : rows(contents, "items")) {
             // the states were recorded without a consumer's place
             String path = text(item, "path").replaceFirst("\\?.*", "");
-            List<String> right = statesToday(text(item, "state"), licence);
+            String right = text(item, "state");
             becomesEmpty(() -> {
                 String state =
                         text(Phone.json(anybody.get(path + "?format=json").body()), "state");
-                return right.contains(state) ? List.of() : List.of(path + " is " + state + " and not " + right);
+                return right.equals(state) ? List.of() : List.of(path + " is " + state + " and not " + right);
             });
         }
         System.out.println("released-data: " + text(contents, "release") + ": "
                 + rows(contents, "items").size() + " items have their states");
     }
 
-    /** The states that are right today for an item that was recorded with this one. */
-    static List<String> statesToday(String recorded, End licence) {
-        if (licence.isFarAhead() || BEYOND_THE_LICENCE.contains(recorded)) {
-            return List.of(recorded);
-        }
-        return licence.isLongPast() ? List.of("RETIRED") : List.of(recorded, "RETIRED");
-    }
-
-    void listsAreTheSame(Map<String, Caller> byRole, End licence) {
+    void listsAreTheSame(Map<String, Caller> byRole) {
         JsonObject lists = contents.getAsJsonObject("lists");
         assertThat(lists.keySet()).isNotEmpty();
         becomesEmpty(() -> {
@@ -86,7 +64,7 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
                 String[] roleAndPath = list.split(" ", 2);
                 Caller caller = Objects.requireNonNull(byRole.get(roleAndPath[0]), list);
                 JsonElement now = withoutAlerts(caller.json("/api/v1/" + roleAndPath[1]));
-                differ(list, today(lists.get(list), licence), now, differences);
+                differ(list, lists.get(list), now, differences);
             }
             return differences;
         });
@@ -104,19 +82,6 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
         return answer;
     }
 
-    /** The demo's authorisations end within minutes of its licence. */
-    private static JsonElement today(JsonElement recorded, End licence) {
-        JsonElement expected = recorded.deepCopy();
-        if (!licence.isFarAhead() && expected instanceof JsonArray rows) {
-            for (JsonElement row : rows) {
-                if (row instanceof JsonObject fields && fields.remove("authorised") != null && licence.isLongPast()) {
-                    fields.addProperty("authorised", false);
-                }
-            }
-        }
-        return expected;
-    }
-
     private static void becomesEmpty(Supplier<List<String>> differences) {
         if (!Deadline.await(OPENED_WITHIN, () -> differences.get().isEmpty())) {
             assertThat(differences.get()).isEmpty();
@@ -128,10 +93,8 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
         if (before instanceof JsonObject then && now instanceof JsonObject today) {
             for (String name : then.keySet()) {
                 if (!today.has(name)) {
-                    if (!mayHaveExpired(then.get(name))) {
-                        differences.add(where + "." + name + " is gone");
-                    }
-                } else if (!name.equals(OF_THE_MOMENT)) {
+                    differences.add(where + "." + name + " is gone");
+                } else {
                     differ(where + "." + name, then.get(name), today.get(name), differences);
                 }
             }
@@ -142,12 +105,5 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
         } else if (!before.equals(now)) {
             differences.add(where + " was " + before + " and is " + now);
         }
-    }
-
-    /** Files of jobs are deleted after some time. */
-    private static boolean mayHaveExpired(JsonElement value) {
-        return value instanceof JsonObject file
-                && file.has("until")
-                && !End.at(file.get("until").getAsLong()).isFarAhead();
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import static com.jitrace.acceptance.browser.Release.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.Running;
@@ -9,12 +10,10 @@ import com.jitrace.launcher.database.Database;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.Queries;
 import com.jitrace.launcher.home.DataFolder;
-import com.jitrace.launcher.settings.Settings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,9 +24,9 @@ class ReleasedBackupsIT {
     private final List<String> said = new ArrayList<>();
 
     @ParameterizedTest
-    @MethodSource("com.jitrace.acceptance.browser.ReleasedDataIT#releases")
-    void aBackupOfAReleaseIsMarkedAsRestored(Release release) throws Exception {
-        Path old = release.unpack();
+    @MethodSource("com.jitrace.acceptance.browser.Release#all")
+    void aBackupOfAReleaseIsMarkedAsRestored(String release) throws Exception {
+        Path old = Release.named(release).unpack();
         Path home = Running.newHome("new");
         String file = Running.newHome("file").resolve("backup.tar.gz").toString();
         DataFolder.delete(old.resolve("chain/state"));
@@ -51,10 +50,5 @@ class ReleasedBackupsIT {
             assertThat(Queries.texts(control, "SELECT kind FROM jitracecontrol.pending_restore ORDER BY id"))
                     .startsWith("restored", "backup", "suspend", "restored", "backup", "compared");
         }
-    }
-
-    private static Settings settings(Path home) {
-        Map<String, String> all = Map.of("JITRACE_ROOT", Running.root().toString(), "JITRACE_HOME", home.toString());
-        return Settings.from(name -> all.getOrDefault(name, ""));
     }
 }

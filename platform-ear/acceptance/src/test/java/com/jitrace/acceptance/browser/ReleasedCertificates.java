@@ -30,8 +30,8 @@ record ReleasedCertificates(Caller anybody, Path folder, JsonObject owners) {
               return steps.map(step => `${step.result} ${step.id}`).join('\\n');
             }""";
 
-    void hold(Browser browser) throws IOException {
-        try (Phone reader = new Phone(anybody, browser, "en").withoutLooking()) {
+    void hold(Browser browser, ShiftedClock clock) throws IOException {
+        try (Phone reader = clock.phone(anybody, browser)) {
             for (String form : List.of("pdf", "credential", "jwt")) {
                 isOfThePresentOwner(reader.open("/m/#check").choose("check.choose", file(form)));
             }

@@ -14,13 +14,13 @@ import java.util.List;
 record ReleasedOwners(Caller anybody, JsonObject owners) {
     private static final int ENDED = 410;
 
-    void itemsHaveTheirOwners(End licence) {
+    void itemsHaveTheirOwners() {
         List<String> differences = new ArrayList<>();
         for (JsonObject item : rows(owners, "items")) {
             String name = text(item, "item");
             JsonObject today = view(text(item, "path"));
             assertThat(text(today, "chain")).isEqualTo(text(owners, "chain"));
-            assertThat(text(today, "state")).as(name).isIn(ReleasedAnswers.statesToday(text(item, "state"), licence));
+            assertThat(text(today, "state")).as(name).isEqualTo(text(item, "state"));
             assertThat(today.has("owner"))
                     .as("%s has an owner", name)
                     .isEqualTo(!item.get("owner").isJsonNull());
@@ -32,12 +32,25 @@ record ReleasedOwners(Caller anybody, JsonObject owners) {
         assertThat(differences).isEmpty();
     }
 
+    void hiddenCodesAreAccepted() {
+        for (JsonObject item : rows(owners, "items")) {
+            HttpResponse<String> answer = anybody.call(
+                    "POST",
+                    "/api/v1/items/00000000000000/" + code(text(item, "path")) + "/claims/checks",
+                    "application/json",
+                    "{\"inner\":" + item.get("hiddenCode") + "}");
+            assertThat(answer.statusCode())
+                    .as("%s: %s", text(item, "item"), answer.body())
+                    .isEqualTo(204);
+        }
+    }
+
     private JsonObject view(String item) {
         return anybody.json("/api/v1/items/00000000000000/" + code(item) + "/owner")
                 .getAsJsonObject();
     }
 
-    void proofLinksAnswerUntilTheirEnd(End licence) {
+    void proofLinksAnswer() {
         List<JsonObject> links = new ArrayList<>(rows(owners, "otherProofLinks"));
         links.add(owners.getAsJsonObject("proofLink"));
         int open = 0;
@@ -47,25 +60,21 @@ record ReleasedOwners(Caller anybody, JsonObject owners) {
             JsonObject today = Phone.json(answer.body());
             boolean lasts = today.get("open").getAsBoolean();
             assertThat(answer.statusCode()).as(path).isEqualTo(lasts ? 200 : ENDED);
-            End end = End.at(
-                    link.get("open").getAsBoolean() ? link.get("notAfter").getAsLong() : 0);
-            end.agreesWith(lasts, "the proof link " + path);
+            assertThat(lasts).as(path).isEqualTo(link.get("open").getAsBoolean());
             if (lasts) {
-                showsTheSame(link, today, licence);
+                showsTheSame(link, today);
+                assertThat(anybody.get(path).body()).contains(">" + text(link, "for") + "<");
                 open++;
             } else {
                 assertThat(today.keySet()).as("an ended link tells nothing").containsExactly("open");
-            }
-            if (end.isFarAhead()) {
-                assertThat(anybody.get(path).body()).contains(">" + text(link, "for") + "<");
             }
         }
         System.out.println(
                 "released-data: " + open + " proof links are open, " + (links.size() - open) + " have ended");
     }
 
-    private void showsTheSame(JsonObject link, JsonObject today, End licence) {
-        assertThat(text(today, "state")).isIn(ReleasedAnswers.statesToday(text(link, "state"), licence));
+    private void showsTheSame(JsonObject link, JsonObject today) {
+        assertThat(text(today, "state")).isEqualTo(text(link, "state"));
         assertThat(today.get("for")).isEqualTo(link.get("for"));
         assertThat(today.get("notAfter")).isEqualTo(link.get("notAfter"));
         assertThat(today.get("owner")).isEqualTo(view(text(link, "item")).get("owner"));

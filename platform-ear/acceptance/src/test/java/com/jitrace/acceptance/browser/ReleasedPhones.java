@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The recovery sheets and invitations of a release, used in today's app on new phones. */
-record ReleasedPhones(Site site, Browser browser, JsonObject owners) {
+record ReleasedPhones(Site site, Browser browser, JsonObject owners, ShiftedClock clock) {
     private static final String KEY_OF_SHEET = """
             async ([sheet, item]) => {
               const {fromSheet, itemKey} = await import('/m/keys.js');
@@ -110,19 +110,10 @@ record ReleasedPhones(Site site, Browser browser, JsonObject owners) {
     }
 
     private void goesOnWithTheRecovery(Phone phone, String path) {
-        Response reading =
-                phone.page().waitForResponse("**/recoveries/readings*", () -> phone.open("/m/#recover/" + code(path)));
-        String stage = text(Phone.json(reading.text()), "stage");
-        assertThat(stage).isIn("ANNOUNCED", "DUE");
-        End.at(owner(path).getAsJsonObject("recovery").get("from").getAsLong())
-                .agreesWith(stage.equals("ANNOUNCED"), "the waiting time of " + path);
-        phone.sees("recover." + stage);
-        if (stage.equals("DUE")) {
-            phone.tap("recover.finish").sees("yours");
-        }
+        phone.open("/m/#recover/" + code(path)).sees("recover.ANNOUNCED");
     }
 
-    void invitationsCanBeTakenUntilTheirEnd() {
+    void invitationsCanBeTaken() {
         for (JsonObject invitation : rows(owners, "invitations")) {
             try (Phone taker = newPhone()) {
                 take(taker, invitation);
@@ -136,28 +127,36 @@ record ReleasedPhones(Site site, Browser browser, JsonObject owners) {
     private static void take(Phone taker, JsonObject invitation) {
         Instant printed = ZonedDateTime.parse(text(invitation, "reads").replaceAll("\\h", " "), OPEN_UNTIL)
                 .toInstant();
-        End end = new End(printed);
+
         Response reading =
                 taker.page().waitForResponse("**/offers/readings*", () -> taker.open(text(invitation, "path")));
-        end.agreesWith(reading.ok(), "the invitation to " + text(invitation, "item"));
-        System.out.println("released-data: invitation (" + text(invitation, "kind") + ") "
-                + (reading.ok() ? "is open" : "has ended"));
-        if (!reading.ok()) {
-            taker.sees("refused.OFFER_ENDED");
-            return;
-        }
+        assertThat(reading.ok())
+                .as("the invitation to " + text(invitation, "item"))
+                .isTrue();
         long notAfter = Phone.json(reading.text()).get("notAfter").getAsLong();
         assertThat(Instant.ofEpochMilli(notAfter).truncatedTo(ChronoUnit.MINUTES))
                 .isEqualTo(printed);
-        if (end.isFarAhead()) {
-            taker.sees("take.head").tap("take.ready").keepKey("none");
-            // any other invitation waits for the last word of its owner, whose phone the release did not keep
-            taker.sees(text(invitation, "kind").startsWith("present") ? "yours" : "take.by-post");
+
+        taker.sees("take.head").tap("take.ready").keepKey("none");
+        // any other invitation waits for the last word of its owner, whose phone the release did not keep
+        taker.sees(text(invitation, "kind").startsWith("present") ? "yours" : "take.by-post");
+    }
+
+    void theReceiptCodeAndTheMailLinkWork() {
+        try (Phone phone = newPhone()) {
+            phone.open(text(owners.getAsJsonObject("receiptCode"), "path"))
+                    .sees("claim.receipt")
+                    .tap("next")
+                    .keepKey("none");
+            phone.sees("yours");
+            phone.open(text(owners.getAsJsonObject("ownerMail"), "path"))
+                    .tap("mail.ERASE")
+                    .sees("mail.ERASE.done");
         }
     }
 
     private Phone newPhone() {
-        return new Phone(site, browser, "en").withoutLooking();
+        return clock.phone(site, browser);
     }
 
     private JsonObject owner(String path) {
