@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.chain.merkle.Hash;
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import java.io.IOException;
@@ -18,10 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Two administrators export all of their brand, check the file without the server, announce the end and take it back. */
-record LeavingWalk(FreshBrand site, Browser browser, Path zip) {
+record LeavingWalk(FreshBrand site, Desk admin, Path zip) {
     void walk() throws IOException, InterruptedException {
-        try (Desk admin = Desk.signIn(site, browser, "brand-admin");
-                Desk second = Desk.signIn(site, browser, "brand-admin-2")) {
+        try (Desk second = Desk.signIn(site, "brand-admin-2")) {
             admin.open("team").click("to-leaving").click("export-all").isTold("second administrator");
             second.open("approvals")
                     .click(second.page().getByLabel(Pattern.compile("^Approve.*all data")))
@@ -35,7 +33,7 @@ record LeavingWalk(FreshBrand site, Browser browser, Path zip) {
             admin.fill("leaving-name", site.brandName())
                     .click("announce-end")
                     .isTold("is announced")
-                    .inBoth("console-leaving");
+                    .shown("console-leaving");
             second.follow("Your organisation ends").click("stay").isTold("stays");
         }
         check();

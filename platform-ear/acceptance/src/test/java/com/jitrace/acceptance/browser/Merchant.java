@@ -15,7 +15,7 @@ final class Merchant implements AutoCloseable {
 
     Merchant(PublicSite site, Browser browser, Winery winery) {
         this.winery = winery;
-        this.hanna = Desk.signIn(site, browser, "hanna@merchant", FirstDayIT.PASSWORD);
+        this.hanna = Desk.signIn(site, browser, "hanna@merchant", FirstDayWalk.PASSWORD);
     }
 
     void receivesWithOneDamagedAndThreeMissing() {

@@ -48,7 +48,7 @@ final class Newcomer {
             String link = mei.page().url();
             mei.fill("password", "short").click("join").isRefused("12 to 200 characters");
             mei.fill("password", "password12345").click("join").isRefused("attackers try first");
-            mei.fill("password", FirstDayIT.PASSWORD).click("join").isTold("Your account is open.");
+            mei.fill("password", FirstDayWalk.PASSWORD).click("join").isTold("Your account is open.");
             mei.page().navigate(link);
             assertThat(mei.page().getByTestId("gone")).isVisible();
             mei.page().navigate(ownPage);

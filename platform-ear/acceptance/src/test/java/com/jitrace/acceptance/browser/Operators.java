@@ -3,6 +3,8 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.util.regex.Pattern;
 
 /** Two operators at their home pages, which list what waits for each of them. */
 record Operators(Desk one, Desk two) {
@@ -20,6 +22,18 @@ record Operators(Desk one, Desk two) {
         assertThat(one.page().getByTestId("proposal-state").first()).hasText("waits for signatures");
         assertThat(one.page().getByTestId("approve")).hasCount(0);
         signAll(two);
+    }
+
+    void seeTheNetworkAndTheJars() {
+        Page page = one.open("network").page();
+        assertThat(page.getByTestId("promise"))
+                .hasText("One validator: later edits are detected, but there is no consensus between several.");
+        assertThat(page.getByTestId("validator-state")).hasText("this node");
+        assertThat(page.getByTestId("network-height")).hasText(Pattern.compile("^\\s*[1-9][0-9]*\\s*$"));
+        assertThat(page.getByTestId("standstill")).hasCount(0);
+        assertThat(page.getByTestId("no-evidence")).not().isEmpty();
+        assertThat(one.open("platform").page().getByTestId("jar"))
+                .containsText(new String[] {"battery-pack.jar", "wine-pack.jar"});
     }
 
     void admitPartner(String partner) {

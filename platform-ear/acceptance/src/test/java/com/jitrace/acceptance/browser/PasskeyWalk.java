@@ -47,11 +47,11 @@ final class PasskeyWalk implements AutoCloseable {
         devices.send("WebAuthn.removeVirtualAuthenticator", laptop);
         plugIn();
         thePasswordAloneOpensNothing();
-        desk.inBoth("console-confirm").click("use-passkey");
+        desk.shown("console-confirm").click("use-passkey");
         assertThat(page.getByTestId("no-passkey")).isVisible();
         desk.fill("code", recovery).click("confirm").open("account").click("to-factors");
         desk.fill("device", "New laptop").click("add-passkey").isTold("saved");
-        desk.click(page.getByLabel("Remove: Laptop")).inBoth("console-factors-recovered");
+        desk.click(page.getByLabel("Remove: Laptop"));
         assertThat(page.getByTestId("factor")).hasText("New laptop");
         assertThat(page.getByTestId("codes-left")).containsText("9");
         aPersonWithoutOneMustAddIt();
@@ -66,7 +66,7 @@ final class PasskeyWalk implements AutoCloseable {
     }
 
     private void signsInWithThePasskeyAlone() throws SQLException {
-        desk.click("sign-out").shown("public-signin-passkey");
+        desk.click("sign-out");
         String sent = page.waitForRequest(request -> request.method().equals("POST"), () -> desk.click("use-passkey"))
                 .postData();
         assertThat(page.getByTestId("who")).isVisible();

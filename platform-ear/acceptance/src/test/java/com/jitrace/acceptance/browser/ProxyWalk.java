@@ -2,13 +2,16 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.function.IntFunction;
 
 /** Visitors of a public installation with addresses of their own. Each check uses another part of the net, because the limits are for such parts. */
@@ -19,7 +22,7 @@ final class ProxyWalk {
     private static final int TOO_MANY = 429;
     private static final int NO_SUCH_INVITATION = 422;
     private static final int ANSWERS_WITHIN_MILLIS = 60_000;
-    private static final String BODY = "{\"token\":\"invented\",\"password\":\"" + FirstDayIT.PASSWORD + "\"}";
+    private static final String BODY = "{\"token\":\"invented\",\"password\":\"" + FirstDayWalk.PASSWORD + "\"}";
 
     private final PublicSite site;
 
@@ -45,6 +48,33 @@ final class ProxyWalk {
         int port = URI.create(site.behindTheProxy()).getPort();
         Line past = () -> new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName("127.0.4.5"), 0);
         assertThat(isLimited(past, ProxyWalk::forged)).isTrue();
+    }
+
+    /** The manual's sample for nginx on another port than 443: without the port in Host, the product answers 421. */
+    static void theHostArrivesWithItsPort(Path folder) throws IOException {
+        HttpServer behind = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        behind.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders()
+                        .set("Seen", exchange.getRequestHeaders().getFirst("Host"));
+                exchange.sendResponseHeaders(204, -1);
+            }
+        });
+        behind.start();
+        try (TlsProxy proxy = TlsProxy.start(
+                        folder,
+                        "localhost",
+                        "http://127.0.0.1:" + behind.getAddress().getPort());
+                Socket visitor = proxy.visit("127.0.0.1")) {
+            String host = "localhost:" + proxy.port();
+            visitor.getOutputStream()
+                    .write(("GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertThat(new String(visitor.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .contains("Seen: " + host);
+        } finally {
+            behind.stop(0);
+        }
     }
 
     /** Another part of the net in each attempt. */

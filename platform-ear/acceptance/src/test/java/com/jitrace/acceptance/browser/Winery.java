@@ -32,7 +32,7 @@ final class Winery implements AutoCloseable {
     Winery(PublicSite site, Browser browser) {
         this.site = site;
         this.browser = browser;
-        this.mei = Desk.signIn(site, browser, "mei@helan", FirstDayIT.PASSWORD);
+        this.mei = Desk.signIn(site, browser, "mei@helan", FirstDayWalk.PASSWORD);
     }
 
     void invitesAColleague() {
@@ -46,7 +46,7 @@ final class Winery implements AutoCloseable {
         mei.click("invite");
         String link = mei.page().getByTestId("link").innerText();
         try (Desk wei = Desk.stranger(site, browser, link.substring(site.url().length()))) {
-            wei.fill("password", FirstDayIT.PASSWORD).click("join").isTold("Your account is open.");
+            wei.fill("password", FirstDayWalk.PASSWORD).click("join").isTold("Your account is open.");
         }
     }
 
@@ -89,7 +89,7 @@ final class Winery implements AutoCloseable {
     }
 
     private void approve() {
-        try (Desk wei = Desk.signIn(site, browser, "wei@helan", FirstDayIT.PASSWORD)) {
+        try (Desk wei = Desk.signIn(site, browser, "wei@helan", FirstDayWalk.PASSWORD)) {
             wei.click("todo").click("approve").isTold("Approved.");
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.ClientAddresses;
 import com.jitrace.acceptance.SignInForm;
+import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -69,7 +70,11 @@ final class WrongPasswords {
         System.out.printf(
                 "sign-in: medians of %d tries: known %.1f ms, unknown %.1f ms, noise %.1f ms%n",
                 TIMED_TRIES, quartile(ofKnown, 2), quartile(ofUnknown, 2), noise);
-        assertThat(Math.abs(quartile(ofKnown, 2) - quartile(ofUnknown, 2))).isLessThan(noise);
+        Ratio.atMost(
+                "the gap between known and unknown names to the noise",
+                Math.abs(quartile(ofKnown, 2) - quartile(ofUnknown, 2)),
+                noise,
+                1);
     }
 
     private static double quartile(List<Double> times, int which) {

@@ -6,35 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 
 /** The first day of a brand at a public installation. The test uses only the product's pages, and the name server of the brand's domain. */
-class FirstDayIT {
+record FirstDayWalk(PublicSite site, Browser browser) {
     static final String PASSWORD = "four words that do not rhyme";
 
-    private static PublicSite site;
-    private static Playwright playwright;
-    private static Browser browser;
-
-    @BeforeAll
-    static void start() throws IOException {
-        site = PublicSite.open("day");
-        playwright = Playwright.create();
-        browser = site.browser(playwright);
-    }
-
-    @AfterAll
-    static void stop() {
-        playwright.close();
-        site.close();
-    }
-
-    @Test
-    void aBrandComesInAndItsFirstDayWorks() throws IOException {
+    void walk() throws IOException {
         join(site.operatorLink("op1"), "op1");
         join(site.operatorLink("op2"), "op2");
         Newcomer applicant = new Newcomer(site, browser);
@@ -45,6 +23,7 @@ class FirstDayIT {
             operators.findNoProof();
             applicant.provesTheDomain();
             operators.admit("Helan Estate", 2_000);
+            operators.seeTheNetworkAndTheJars();
             applicant.opensTheAccount();
             applicant.cannotBeImitated();
             try (Winery winery = new Winery(site, browser)) {
@@ -71,19 +50,10 @@ class FirstDayIT {
                 winery.findsALostPassword();
             }
         }
-        System.out.println("first day: " + Desk.clicks() + " clicks, " + Desk.loads() + " page loads");
-    }
-
-    @Test
-    void theLimitsCountForTheAddressThatTheProxySaw() throws IOException {
-        ProxyWalk walk = new ProxyWalk(site);
-        walk.twoVisitorsHaveSeparateLimits();
-        walk.aVisitorCannotInventAnAddress();
-        walk.aForgedHeaderFromAnUntrustedPeerChangesNothing();
     }
 
     /** Opens an account with the link of an invitation and signs in with it. */
-    private static void join(String link, String signInName) {
+    private void join(String link, String signInName) {
         try (Desk newcomer =
                 Desk.stranger(site, browser, link.substring(site.url().length()))) {
             assertThat(newcomer.page().getByTestId("login")).hasText(signInName);
@@ -91,7 +61,7 @@ class FirstDayIT {
         }
     }
 
-    private static void aReaderReportsInChinese(String item) {
+    private void aReaderReportsInChinese(String item) {
         try (BrowserContext phone = site.newContext(
                 browser,
                 new Browser.NewContextOptions()
@@ -101,7 +71,6 @@ class FirstDayIT {
             Page reader = phone.newPage();
             reader.navigate(item);
             assertThat(reader.getByTestId("verdict")).hasAttribute("data-state", "SOLD");
-            Desk.shoot(reader, "day-reader");
             reader.getByTestId("check-place").click();
             reader.getByTestId("city").fill("上海");
             reader.getByTestId("city-go").click();
