@@ -20,7 +20,7 @@
   <filter><filter-name>brand-domain</filter-name><filter-class>com.jitrace.app.web.publicpage.BrandDomainFilter</filter-class></filter>
   <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportFilter</filter-class></filter>
   <filter><filter-name>gate</filter-name><filter-class>com.jitrace.app.web.security.SecurityFilter</filter-class></filter>
-  <filter><filter-name>projection</filter-name><filter-class>com.jitrace.app.web.security.ProjectionFilter</filter-class></filter>
+  <filter><filter-name>projection</filter-name><filter-class>com.jitrace.app.web.security.signin.ProjectionFilter</filter-class></filter>
   <filter><filter-name>idempotency</filter-name><filter-class>com.jitrace.app.web.security.Idempotency</filter-class></filter>
   <filter-mapping><filter-name>measures</filter-name><url-pattern>/*</url-pattern></filter-mapping>
   <filter-mapping><filter-name>brand-domain</filter-name><url-pattern>/*</url-pattern></filter-mapping>

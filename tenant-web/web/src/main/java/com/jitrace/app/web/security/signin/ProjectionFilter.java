@@ -1,4 +1,4 @@
-package com.jitrace.app.web.security;
+package com.jitrace.app.web.security.signin;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.sync.projection.AwaitingProjection;
