@@ -1,4 +1,5 @@
 package com.jitrace.acceptance.browser;
+import com.jitrace.rules.OutsideData;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -34,11 +35,10 @@ record Release(Path folder) {
 
     /** Skips the test if its data are missing. The first release has no folder of its own. */
     static Release named(String name) {
-        Path folder = Running.root()
-                .resolve("../shared/released")
+        Path folder = OutsideData.path("released")
                 .resolve(name.equals(FIRST) ? "" : name)
                 .normalize();
-        assumeTrue(Files.exists(folder.resolve(DATA)), "no outside data: " + folder);
+        OutsideData.require(folder.resolve(DATA));
         return new Release(folder);
     }
 
