@@ -3,12 +3,9 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.testing.ScannedForms;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -18,30 +15,6 @@ class LabelTextTest {
     private static final String GTIN = "09506000149271";
 
     private final Random chance = new Random(25);
-
-    private static List<String> forms(String code, String gtin) throws IOException {
-        try (InputStream in = Objects.requireNonNull(LabelTextTest.class.getResourceAsStream("scanned-forms.txt"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(form -> form.replace("{C}", code)
-                            .replace("{G}", gtin)
-                            .replace("{G13}", gtin.substring(1))
-                            .replace("{lower}", code.toLowerCase(Locale.ROOT))
-                            .replace("{grouped}", code.replaceAll(".{4}(?=.)", "$0 "))
-                            .replace("{dashed}", code.replaceAll(".{5}(?=.)", "$0–"))
-                            .replace(
-                                    "{wide}",
-                                    code.chars()
-                                            .mapToObj(c -> Character.toString(c + 0xFEE0))
-                                            .collect(Collectors.joining()))
-                            .replace("{GS}", "\035")
-                            .replace("{CR}", "\r")
-                            .replace("{NBSP}", "\u00A0")
-                            .replace("{ZWSP}", "\u200B"))
-                    .toList();
-        }
-    }
 
     private String some(String signs, int length) {
         return chance.ints(length, 0, signs.length())
@@ -53,7 +26,7 @@ class LabelTextTest {
     void anyCodeInAnyFormIsTheSameCodeAlsoAmongPastedLines() throws IOException {
         for (int i = 0; i < 200; i++) {
             Code code = Code.withCheck(List.of("21", "01", "10", "7F").get(i % 4) + some(CrockfordBase32.ALPHABET, 17));
-            for (String form : forms(code.value(), GTIN)) {
+            for (String form : ScannedForms.of(code.value(), GTIN)) {
                 assertThat(Selection.Codes.of(form + "\n" + form).typed())
                         .as(form)
                         .map(LabelText::code)

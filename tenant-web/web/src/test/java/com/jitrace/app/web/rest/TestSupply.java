@@ -25,8 +25,15 @@ record TestSupply(TestBrand brand, TestPartner maker, Batch parts) {
                 .expect(200);
         maker.authorise(
                 TestPartner.scope("commission", "ship", "receive", "pack").and("products", List.of(product)));
+        return drawn(brand, maker, product, count);
+    }
+
+    /** For a part number that the maker is authorised for. */
+    static TestSupply drawn(TestBrand brand, TestPartner maker, String product, int count) {
         Body supply = Body.of("party", maker.party).and("product", product);
-        brand.admin.post("allotments", supply.and("codes", 100)).expect(200);
+        brand.admin
+                .post("allotments", supply.and("codes", Math.max(100, count)))
+                .expect(200);
         String ref = maker.supplier
                 .post("supplies/draws", supply.and("count", count))
                 .expect(202)
@@ -49,6 +56,15 @@ record TestSupply(TestBrand brand, TestPartner maker, Batch parts) {
                         product,
                         rows.getFirst()[1],
                         rows.stream().map(row -> row[2]).toList()));
+    }
+
+    /** A request that registers a part within its tolerance. */
+    Body record(int index, String serial) {
+        Body value = Body.of("name", "length").and("value", "10").and("unit", "mm");
+        return Body.of("code", parts.code(index))
+                .and("serial", serial)
+                .and("values", List.of(value))
+                .in(TestPartner.REGION);
     }
 
     /** Registers a part with this length in millimetres, even if it deviates. */

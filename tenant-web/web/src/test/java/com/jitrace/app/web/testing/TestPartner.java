@@ -17,7 +17,8 @@ public final class TestPartner {
     public final ApiClient supplier;
     private final TestBrand brand;
 
-    TestPartner(TestBrand brand, TestOrganisation organisation) {
+    /** @param organisation a partner of this brand, and perhaps of others */
+    public TestPartner(TestBrand brand, TestOrganisation organisation) {
         this.brand = brand;
         this.organisation = organisation;
         party = organisation.party(brand.organisation);
