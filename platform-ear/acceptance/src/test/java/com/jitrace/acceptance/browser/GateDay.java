@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import static com.jitrace.acceptance.browser.DeskSteps.go;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,9 +49,9 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
         scan(cases.getFirst(), "QUARANTINE", "Parts still to measure: 1");
         assertThat(page.getByTestId("answer").locator("h2")).hasText("Measure a sample");
         assertThat(page.getByTestId("count-QUARANTINE")).hasText("0");
-        assertThat(clerk.open("aside").click("to-open").page().getByTestId("open-how"))
+        assertThat(go(clerk, "aside").click("to-open").page().getByTestId("open-how"))
                 .containsText("A sample was due");
-        clerk.shown("week-open-case").page().keyboard().press("Escape");
+        clerk.page().keyboard().press("Escape");
         atRamp(clerk);
         measured(seals.get(3), "SAMPLED");
         scan(cases.getFirst(), "ACCEPT", "Parts in this unit: 10");
@@ -58,6 +59,7 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
         assertThat(page.getByTestId("scans").locator("li").filter(new Locator.FilterOptions().setHasText(seals.get(3))))
                 .containsText("Sample is good", new LocatorAssertions.ContainsTextOptions().setTimeout(LISTED_MILLIS));
         scan(cases.getLast(), "QUARANTINE", "its maker measured 2.61 mm");
+        GateDesk.answered(page, "QUARANTINE", " no. " + (TOO_THICK.getFirst() + 1) + ": ");
         measured(seals.get(11), "SAMPLED");
         scan(cases.getLast(), "QUARANTINE", "outside its tolerance");
         assertThat(page.getByTestId("errands"))
@@ -118,7 +120,7 @@ record GateDay(Desk clerk, List<String> seals, List<String> cases) {
     }
 
     private static Page atRamp(Desk clerk) {
-        Page page = clerk.open("receive").page();
+        Page page = go(clerk, "receive").page();
         Locator ramp = page.getByTestId("gate").filter(new Locator.FilterOptions().setHasText("Ramp"));
         if (ramp.count() > 0) {
             clerk.click(ramp);

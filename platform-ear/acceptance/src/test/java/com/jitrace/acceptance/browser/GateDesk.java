@@ -1,6 +1,7 @@
 package com.jitrace.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -35,13 +36,5 @@ final class GateDesk {
                         "data-decision", decision, new LocatorAssertions.HasAttributeOptions().setTimeout(BACK_MILLIS));
         assertThat(page.getByTestId("answer"))
                 .containsText(words, new LocatorAssertions.ContainsTextOptions().setTimeout(BACK_MILLIS));
-    }
-
-    /** @param values in the order of the specification; "" = not measured */
-    static void measure(Page page, String... values) {
-        for (int i = 0; i < values.length; i++) {
-            page.locator("#value-" + i).fill(values[i]);
-        }
-        page.getByTestId("measure").locator("button[type=submit]").click();
     }
 }

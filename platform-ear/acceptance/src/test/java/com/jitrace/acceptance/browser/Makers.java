@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import static com.jitrace.acceptance.browser.DeskSteps.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
@@ -7,15 +8,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
-import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Requests that manufacturers and suppliers send to the REST API, for tests of parts. */
@@ -35,15 +30,40 @@ final class Makers {
     static String partNumber(OrganisationClient manufacturer, String gtin, String name) {
         manufacturer.post("/api/v1/products", "text/csv", "gtin,name\n" + gtin + "," + name + "\n");
         manufacturer.settle();
-        String product = row(manufacturer.get("/api/v1/products"), "gtin", "0" + gtin)
-                .get("id")
-                .getAsString();
+        String product = product(manufacturer, gtin);
         assertThat(manufacturer
                         .post("/api/v1/parts/" + product, SHAFT)
                         .get("version")
                         .getAsInt())
                 .isEqualTo(1);
         return product;
+    }
+
+    /** The id of the product with this GTIN-13. */
+    static String product(OrganisationClient brand, String gtin) {
+        return row(brand.get("/api/v1/products"), "gtin", "0" + gtin).get("id").getAsString();
+    }
+
+    /** Opens a gate in Bavaria that takes no samples, and returns its id. */
+    static String gate(OrganisationClient brand, String name, String product) {
+        return brand.post(
+                        "/api/v1/gates",
+                        "{\"name\":\"%s\",\"region\":\"DE-BY\",\"products\":[\"%s\"]}".formatted(name, product))
+                .get("gate")
+                .getAsString();
+    }
+
+    /** The second administrator approves all waiting requests, of which there must be at least one. */
+    static void approveAll(BrandSite site) {
+        OrganisationClient second = new OrganisationClient(site, site.apiKey("brand-admin-2"));
+        List<String> waiting = second.get("/api/v1/approvals").getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(request -> request.get("state").getAsString().equals("WAITING"))
+                .map(request -> request.get("id").getAsString())
+                .toList();
+        assertThat(waiting).isNotEmpty();
+        waiting.forEach(id -> second.post("/api/v1/approvals/" + id + "/decisions", "{\"approve\":true}"));
+        new OrganisationClient(site, site.apiKey("brand-admin")).settle();
     }
 
     /** Authorises a partner for the part number. */
@@ -98,12 +118,6 @@ final class Makers {
         return answer.body().lines().skip(1).map(row -> row.split(",", -1)).toList();
     }
 
-    static String record(String code, String serial, String length, String hardness) {
-        return "{\"code\":\"" + code + "\",\"serial\":\"" + serial + "\",\"region\":\"FR-ARA\",\"values\":["
-                + "{\"name\":\"length\",\"value\":\"" + length + "\",\"unit\":\"mm\"},"
-                + "{\"name\":\"hardness\",\"value\":\"" + hardness + "\",\"unit\":\"[HRC]\"}]}";
-    }
-
     /** A CSV file of part records; the last digit of the piece's number sets the length, from 10.00 to 10.09. */
     static String file(List<String[]> codes, int first, int end) {
         StringBuilder file = new StringBuilder("code,serial,length [mm],hardness [[HRC]],material\r\n");
@@ -116,13 +130,6 @@ final class Makers {
                     .append(",60,1.4301\r\n");
         }
         return file.toString();
-    }
-
-    /** Brings in a second manufacturer that has the same supplier. */
-    static SecondBrand second(FreshBrand site) throws IOException {
-        SecondBrand other = new SecondBrand(site);
-        other.brand().admitPartner(site.partner());
-        return other;
     }
 
     /** Orders items of the brand and releases them. Each row has: item, GTIN, code, link. */
@@ -146,19 +153,6 @@ final class Makers {
 
     static JsonArray records(OrganisationClient house, String ref, int index) {
         return house.get("/api/v1/partrecords/" + ref + "/" + index).getAsJsonArray();
-    }
-
-    /** H("jitrace/v1/open\n" ‖ salt ‖ record), computed here from the opened record. */
-    static String commitment(JsonObject record) {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update("jitrace/v1/open\n".getBytes(StandardCharsets.US_ASCII));
-            sha256.update(HexFormat.of().parseHex(record.get("salt").getAsString()));
-            sha256.update(record.get("content").getAsString().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(sha256.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 
     /** @param of the goods that the quality notice is about */

@@ -21,7 +21,7 @@ class ResolverRulesTest {
     private static final Path SUITE = OutsideData.path("conformance/gs1+GS1DL-resolver-testsuite");
     private static final Pattern NAMED = Pattern.compile("`([a-z][A-Za-z0-9]+)`");
     private static final List<Path> TESTS = List.of(
-            Path.of("../../platform-ear/acceptance/src/test/java/com/jitrace/acceptance/ResolverIT.java"),
+            Path.of("../../platform-ear/acceptance/src/test/java/com/jitrace/acceptance/ResolverWalk.java"),
             Path.of("../web/src/test/java/com/jitrace/app/web/publicpage/ResolverLinksIT.java"),
             Path.of("src/test/java/com/jitrace/app/consumer/resolver/DigitalLinkTest.java"),
             Path.of("src/test/java/com/jitrace/app/consumer/resolver/LinkSetTest.java"),

@@ -6,22 +6,17 @@ import com.jitrace.launcher.process.Deadline;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** EPCIS on the real server, with its own threads, XML parser and handling of escaped addresses. */
-class EpcisOnServerIT {
-    @RegisterExtension
-    static final FreshBrand site = FreshBrand.withItems();
-
+public record EpcisWalk(FreshBrand site) {
     private static final String DOCUMENT = """
             <e:EPCISDocument xmlns:e="urn:epcglobal:epcis:xsd:2" schemaVersion="2.0" creationDate="2020-01-01T00:00:00Z">
             <EPCISBody><EventList><ObjectEvent><eventTime>2020-01-01T00:00:00Z</eventTime>
             <eventTimeZoneOffset>+01:00</eventTimeZoneOffset><epcList><epc>urn:example:crate</epc></epcList>
             <action>OBSERVE</action></ObjectEvent></EventList></EPCISBody></e:EPCISDocument>""";
 
-    @Test
-    void eventsAreCommittedAndFoundBesideTheRecords() {
+    /** @param item the path of a released item's link */
+    public void eventsAreCommittedAndFoundBesideTheRecords(String item) {
         Client brand = Client.of(site, "brand-admin");
         String job = "/epcis/capture/"
                 + brand.accepted("/epcis/capture", "application/xml", DOCUMENT).getString("captureID");
@@ -29,7 +24,6 @@ class EpcisOnServerIT {
                 Duration.ofSeconds(60), () -> !brand.get(job).asJsonObject().getBoolean("running"));
         assertThat(brand.get(job).asJsonObject().getBoolean("committed")).isTrue();
 
-        String item = site.item("OPEN").substring(site.item("OPEN").indexOf("/01/"));
         String epc = "https://id.gs1.org" + item;
         String id = brand.done("/epcis/events", """
                 {"type": "ObjectEvent", "eventTime": "2020-01-01T00:00:00Z", "eventTimeZoneOffset": "+01:00",

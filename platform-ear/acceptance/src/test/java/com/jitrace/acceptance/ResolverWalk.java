@@ -3,6 +3,7 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -10,22 +11,20 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the resolver needs the server for: pages, static files, and the reading of addresses. Its answers to programs are tested in tenant-web. */
-class ResolverIT {
+/**
+ * What the resolver needs the server for: pages, static files, and the reading of addresses. Its answers to programs are tested in tenant-web.
+ *
+ * @param item the path of a sold item's link
+ */
+public record ResolverWalk(FreshBrand site, String item) {
     private static final String SOLD = "data-state=\"SOLD\"";
 
-    /** It only reads an item of the demo. */
-    @RegisterExtension
-    static final SharedSite site = new SharedSite();
+    private String product() {
+        return item.substring(0, item.indexOf("/21/"));
+    }
 
-    private final String item = URI.create(site.item("SOLD")).getRawPath();
-    private final String product = item.substring(0, item.indexOf("/21/"));
-
-    @Test
-    void anItemsPageNamesItsLinksetAndIsOpenToOtherSites() throws IOException {
+    public void anItemsPageNamesItsLinksetAndIsOpenToOtherSites() throws IOException {
         for (String method : List.of("GET", "HEAD")) {
             HttpResponse<String> page = send(method, item, "text/html");
             assertThat(page.statusCode()).isEqualTo(200);
@@ -36,24 +35,21 @@ class ResolverIT {
         assertThat(send("OPTIONS", item, "*/*").statusCode()).isEqualTo(204);
     }
 
-    @Test
-    void aLotMayHoldASlash() throws IOException {
+    public void aLotMayHoldASlash() throws IOException {
         assertThat(page(item.replace("/21/", "/10/24%2F7/21/")).body()).contains(SOLD);
-        assertThat(page(product + "/10/24%2F7").statusCode()).isEqualTo(307);
+        assertThat(page(product() + "/10/24%2F7").statusCode()).isEqualTo(307);
         assertThat(send("GET", "/c/..%2Fchain%2Fgenesis", "*/*").statusCode()).isEqualTo(400);
     }
 
-    @Test
-    void aPersonGetsAPageForBadSyntax() throws IOException {
-        HttpResponse<String> page = page(product + "/21/" + "A".repeat(21));
+    public void aPersonGetsAPageForBadSyntax() throws IOException {
+        HttpResponse<String> page = page(product() + "/21/" + "A".repeat(21));
         assertThat(page.statusCode()).isEqualTo(400);
         assertThat(page.body()).contains("data-state=\"MISTYPED\"");
     }
 
-    @Test
-    void theHostMayBeWrittenInCapitals() throws IOException {
+    public void theHostMayBeWrittenInCapitals() throws IOException {
         int port = URI.create(site.url()).getPort();
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             String request = "GET " + item + " HTTP/1.1\r\nHost: LOCALHOST:" + port
                     + "\r\nAccept: text/html\r\nConnection: close\r\n\r\n";
             socket.setSoTimeout(120_000);
@@ -63,8 +59,7 @@ class ResolverIT {
         }
     }
 
-    @Test
-    void theContextThatTheResolverNamesIsServed() throws IOException {
+    public void theContextThatTheResolverNamesIsServed() throws IOException {
         String context = Client.read(send("GET", "/.well-known/gs1resolver", "application/json")
                         .body())
                 .asJsonObject()
@@ -75,11 +70,11 @@ class ResolverIT {
         assertThat(Client.read(file.body()).asJsonObject()).containsKey("@context");
     }
 
-    private static HttpResponse<String> page(String path) throws IOException {
+    private HttpResponse<String> page(String path) throws IOException {
         return send("GET", path, "text/html");
     }
 
-    private static HttpResponse<String> send(String method, String path, String accept) throws IOException {
+    private HttpResponse<String> send(String method, String path, String accept) throws IOException {
         return site.send(HttpRequest.newBuilder(URI.create(site.url() + path))
                 .header("Accept", accept)
                 .method(method, BodyPublishers.noBody()));

@@ -1,39 +1,35 @@
 package com.jitrace.acceptance.browser;
 
+import static com.jitrace.acceptance.browser.DeskSteps.go;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.microsoft.playwright.assertions.LocatorAssertions;
-import com.microsoft.playwright.options.RequestOptions;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An administrator connects a shop, a packer scans its order, and the shop gets the buyer's link. */
-class RoutesWalkIT {
+record ShopRouteWalk(FreshBrand site, Desk desk) {
     private static final String SECRET = "the-shop-signs-with-this";
     private static final LocatorAssertions.ContainsTextOptions PATIENTLY =
             new LocatorAssertions.ContainsTextOptions().setTimeout(90_000);
 
-    @RegisterExtension
-    static final FreshBrand site = FreshBrand.withItems();
-
-    @Test
-    void anOrderIsPackedInTheConsole() throws IOException, GeneralSecurityException {
-        String item = site.item("OPEN");
+    /** @param item the link of an item of the first product that the distributor holds */
+    void anOrderIsPackedInTheConsole(String item) throws IOException, GeneralSecurityException {
         HttpServer shop = shopThatWants(URI.create(item).getPath());
-        try (Desk desk = Desk.signIn(site, "distributor")) {
-            desk.open("routes")
+        try {
+            go(desk, "routes")
                     .click("add")
                     .click("kind-shopify-HOOK")
                     .fill("route-name", "Web shop")
@@ -43,7 +39,6 @@ class RoutesWalkIT {
                     .fill("setting-signing-secret", SECRET)
                     .click("save-route")
                     .isRefused("Access token")
-                    .shown("console-route")
                     .fill("setting-access-token", "token")
                     .click("save-route")
                     .isTold("The route is saved");
@@ -56,29 +51,28 @@ class RoutesWalkIT {
                     .click("save-route")
                     .isTold("The route is saved");
 
-            desk.open("orders")
+            go(desk, "orders")
                     .click("scan-order")
                     .click("pack")
                     .isRefused("1 ordered, 0 scanned")
                     .shown("console-orders")
                     .fill("codes", item)
                     .click("pack")
-                    .isTold("The order is packed")
-                    .click("other-orders");
+                    .isTold("The order is packed");
             site.awaitProjected();
             for (String path : List.of("routes", "routes/kinds", "routes/" + route + "/receipts", "shop-orders")) {
                 assertThat(desk.page().request().get(site.url() + "/api/v1/" + path))
                         .isOK();
             }
-            desk.open("routes")
+            go(desk, "routes")
                     .click("to-route")
                     .click("pause")
                     .isTold("paused")
                     .click("run")
                     .isTold("in a moment");
-            desk.open("orders").click("other-orders");
+            go(desk, "orders").click("other-orders");
             assertThat(desk.page().getByTestId("order-state")).containsText("Sold, links sent", PATIENTLY);
-            desk.open("routes").click("to-route").click("delete-route").isTold("The route is deleted");
+            go(desk, "routes").click("to-route").click("delete-route").isTold("The route is deleted");
         } finally {
             shop.stop(0);
         }
@@ -98,20 +92,17 @@ class RoutesWalkIT {
         return shop;
     }
 
-    private static void placeOrder(String hook) throws GeneralSecurityException {
+    private void placeOrder(String hook) throws IOException, GeneralSecurityException {
         byte[] order = """
                 {"id":1,"name":"#1001","shipping_address":{"country_code":"DE","province":"Hamburg"},
                  "line_items":[{"sku":"%s","quantity":1}]}""".formatted(site.gtin(1)).getBytes(StandardCharsets.UTF_8);
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-        RequestOptions signed = RequestOptions.create()
-                .setData(order)
-                .setHeader("Content-Type", "application/json")
-                .setHeader("X-Shopify-Topic", "orders/paid")
-                .setHeader("X-Shopify-Hmac-Sha256", Base64.getEncoder().encodeToString(mac.doFinal(order)));
-        try (Desk sender = Desk.stranger(site, "/console/help.xhtml")) {
-            sender.page().context().clearCookies();
-            assertThat(sender.page().request().post(site.url() + hook, signed)).isOK();
-        }
+        HttpRequest.Builder signed = HttpRequest.newBuilder(URI.create(site.url() + hook))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(order))
+                .header("Content-Type", "application/json")
+                .header("X-Shopify-Topic", "orders/paid")
+                .header("X-Shopify-Hmac-Sha256", Base64.getEncoder().encodeToString(mac.doFinal(order)));
+        assertThat(site.send(signed).statusCode()).isBetween(200, 204);
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.acceptance.browser;
 
+import static com.jitrace.acceptance.browser.DeskSteps.go;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.launcher.process.Deadline;
@@ -13,21 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A brand adds a webhook and ships under a number; the difference reaches its receiver, and is mended in the console. */
-class ConnectionsWalkIT {
+record WebhookWalk(FreshBrand site, OrganisationClient rest, Desk brand, Desk partner) {
     private static final Duration WAIT = Duration.ofSeconds(60);
 
-    @RegisterExtension
-    static final FreshBrand site = new FreshBrand();
-
-    private final OrganisationClient rest = new OrganisationClient(site, site.apiKey("brand-admin"));
-
-    @Test
-    void aDifferenceReachesTheWebhookAndIsMended() throws IOException {
+    /** @param batch its first three items are in the brand's stock, and of its first product */
+    void aDifferenceReachesTheWebhookAndIsMended(String batch) throws IOException {
         List<String> bodies = new CopyOnWriteArrayList<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
@@ -36,8 +30,8 @@ class ConnectionsWalkIT {
             exchange.close();
         });
         receiver.start();
-        try (Desk brand = Desk.signIn(site, "brand-admin")) {
-            brand.open("connections")
+        try {
+            go(brand, "connections")
                     .fill("url", "erp")
                     .click("save-webhook")
                     .isRefused("Write a whole address")
@@ -47,9 +41,9 @@ class ConnectionsWalkIT {
             assertThat(brand.page().getByTestId("secret")).containsText("whsec_");
             brand.click("to-webhook").click("send-test").isTold("accepted the test");
 
-            shipsAndMends(brand);
+            shipsAndMends(batch);
 
-            Assertions.assertThat(Deadline.await(WAIT, () -> bodies.toString().contains("despatch.mended")))
+            assertThat(Deadline.await(WAIT, () -> bodies.toString().contains("despatch.mended")))
                     .isTrue();
             String id = rest.get("/api/v1/webhooks")
                     .getAsJsonArray()
@@ -57,12 +51,10 @@ class ConnectionsWalkIT {
                     .getAsJsonObject()
                     .get("id")
                     .getAsString();
-            Assertions.assertThat(
-                            rest.get("/api/v1/webhooks/" + id + "/deliveries").toString())
+            assertThat(rest.get("/api/v1/webhooks/" + id + "/deliveries").toString())
                     .contains("despatch.differs");
-            brand.open("connections")
+            go(brand, "connections")
                     .click("to-webhook")
-                    .shown("console-webhook")
                     .click("replay")
                     .isTold("queued again: 1")
                     .click("delete-webhook")
@@ -72,45 +64,29 @@ class ConnectionsWalkIT {
         }
     }
 
-    private void shipsAndMends(Desk brand) {
-        String product = Makers.row(rest.get("/api/v1/products"), "gtin", "0" + site.gtin(1))
-                .get("id")
-                .getAsString();
-        rest.post("/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":3}");
-        rest.settle();
-        String batch = rest.get("/api/v1/batches")
-                .getAsJsonArray()
-                .get(0)
-                .getAsJsonObject()
-                .get("ref")
-                .getAsString();
-        rest.post("/api/v1/releases", "{\"batch\":\"" + batch + "\",\"first\":0,\"last\":2}");
-        rest.settle();
-        brand.open("goods")
+    private void shipsAndMends(String batch) {
+        go(brand, "goods")
                 .fillGoods(batch, 1, 3, "DE-HH")
                 .chooseLabel("to", site.partnerName())
                 .fill("ship-despatch", "DN-1")
                 .click("ship")
                 .isTold("3 items are recorded as shipped");
-        brand.open("despatches")
+        go(brand, "despatches")
                 .click("to-despatch")
                 .fill("lines", site.gtin(1) + " 4")
                 .click("save-lines");
         awaitState(brand, "Differs");
-        brand.shown("console-despatch").fill("lines", site.gtin(1) + " 3").click("save-lines");
+        brand.fill("lines", site.gtin(1) + " 3").click("save-lines");
         awaitState(brand, "Mended");
-        try (Desk partner = Desk.signIn(site, "distributor")) {
-            site.awaitProjected();
-            partner.open("despatches")
-                    .click("to-despatch")
-                    .click("to-count")
-                    .fill("codes", batch + " 1-2")
-                    .click("receive")
-                    .isTold("received: 2");
-            awaitState(partner, "Differs");
-        }
-        Assertions.assertThat(rest.get("/api/v1/despatches?number=DN-1").toString())
-                .contains("DATA_WITHOUT_GOODS");
+        site.awaitProjected();
+        go(partner, "despatches")
+                .click("to-despatch")
+                .click("to-count")
+                .fill("codes", batch + " 1-2")
+                .click("receive")
+                .isTold("received: 2");
+        awaitState(partner, "Differs");
+        assertThat(rest.get("/api/v1/despatches?number=DN-1").toString()).contains("DATA_WITHOUT_GOODS");
     }
 
     private static void awaitState(Desk desk, String state) {

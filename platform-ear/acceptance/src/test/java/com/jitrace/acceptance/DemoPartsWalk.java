@@ -3,17 +3,11 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The demo must have parts for everything that the README suggests to try. */
-class PartsOfTheDemoIT {
-    @RegisterExtension
-    static final SharedSite site = new SharedSite();
-
-    @Test
-    void partsWaitAtTheGateAreBuiltInAndAreTraced() {
-        Client clerk = Client.of(site, "brand-clerk");
+public record DemoPartsWalk(SharedSite site) {
+    public void partsWaitAtTheGateAreBuiltInAndAreTraced() {
+        Client clerk = Client.of(site.url(), "brand-clerk");
         String gate = clerk.get("/api/v1/gates").asJsonArray().getJsonObject(0).getString("id");
         for (String arriving : codes("ARRIVING")) {
             String answer = clerk.tell("/api/v1/gates/" + gate + "/scans", "{\"code\":\"" + arriving + "\"}")
@@ -21,7 +15,7 @@ class PartsOfTheDemoIT {
             assertThat(answer).contains("\"decision\":\"ACCEPT\"");
         }
 
-        Client brand = Client.of(site, "brand-admin");
+        Client brand = Client.of(site.url(), "brand-admin");
         List<String> stock = codes("IN_STOCK");
         // the first bottle stays in stock for the tour
         String bottleAndCork = "[\"" + stock.get(1) + "\",\"" + stock.get(stock.size() - 1) + "\"]";
@@ -38,7 +32,7 @@ class PartsOfTheDemoIT {
                 .contains("What is inside", "Natural cork 49");
     }
 
-    private static List<String> codes(String state) {
+    private List<String> codes(String state) {
         return site.parts(state).stream()
                 .map(link -> link.replaceFirst(".*/", ""))
                 .toList();

@@ -7,6 +7,7 @@ import com.jitrace.acceptance.SignInForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -14,12 +15,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-class BaselineIT {
+/** Headers, limits and error pages as the real server sends them. */
+record HttpBaselineWalk(FreshBrand site) {
     private static final long FIFTY_MEGABYTES = 50L << 20;
     private static final List<String> NEEDED = List.of(
             "Content-Security-Policy",
@@ -32,14 +33,10 @@ class BaselineIT {
     private static final List<String> TRACES =
             List.of("Exception", "\tat ", "com.jitrace", "org.glassfish", "jakarta.", "Payara", "SQLException");
 
-    @RegisterExtension
-    static final FreshBrand site = FreshBrand.withItems();
-
-    @Test
-    void everyAnswerCarriesTheHeadersAndTellsNothingOfTheServer() throws IOException {
+    void everyAnswerCarriesTheHeadersAndTellsNothingOfTheServer(String itemPath) throws IOException {
         Map<String, Integer> answers = new TreeMap<>();
         answers.put("/", 200);
-        answers.put(site.item("SOLD").substring(site.url().length()), 200);
+        answers.put(itemPath, 200);
         answers.put("/verify?code=ABC", 303);
         answers.put("/static/public.css", 200);
         answers.put("/packs/wine/panel.css", 200);
@@ -68,7 +65,6 @@ class BaselineIT {
         }
     }
 
-    @Test
     void fiftyMegabytesAre413WhetherTheirLengthIsDeclaredOrNot() throws IOException {
         for (String path : List.of("/api/v1/products", "/console/signin.xhtml")) {
             assertThat(declared(path)).as("declared at " + path).startsWith("HTTP/1.1 413");
@@ -77,7 +73,6 @@ class BaselineIT {
         assertThat(chunked).startsWith("HTTP/1.1 413").contains("BODY_TOO_LARGE");
     }
 
-    @Test
     void anUnknownMethodIs405WithAllowAndAForeignHostIs421() throws IOException {
         for (String path : List.of("/", "/static/public.css", "/console/home.xhtml", "/api/v1/products")) {
             for (String method : List.of("PROPFIND", "FOO", "TRACE")) {
@@ -94,7 +89,6 @@ class BaselineIT {
                 .startsWith("HTTP/1.1 421");
     }
 
-    @Test
     void badInputIsNeverOurFault() throws IOException {
         String key = site.apiKey("brand-admin");
         List<String> bodies = List.of("", "{", "[]", "null", "\"x\"", "{\"product\":1}", "{\"count\":\"x\"}", "\u0000");
@@ -120,7 +114,6 @@ class BaselineIT {
         assertGuarded("forged view state", forged);
     }
 
-    @Test
     void aForeignSiteCannotActAndAStolenHandleOpensNothing() throws IOException {
         HttpResponse<String> foreign = site.send(to("/console/signin.xhtml")
                 .header("Origin", "http://evil.example")
@@ -134,18 +127,18 @@ class BaselineIT {
                 .allValues("Set-Cookie");
         assertThat(cookies)
                 .hasSizeGreaterThanOrEqualTo(2)
-                .allMatch(c -> c.contains("HttpOnly") && c.toLowerCase().contains("samesite=lax"));
+                .allMatch(c ->
+                        c.contains("HttpOnly") && c.toLowerCase(Locale.ROOT).contains("samesite=lax"));
         String handle = cookies.stream()
                 .filter(cookie -> cookie.startsWith("jitrace-handle="))
                 .reduce((earlier, last) -> last)
                 .orElseThrow()
-                .split(";")[0];
+                .split(";", -1)[0];
         HttpResponse<String> stolen = site.send(to("/console/home.xhtml").header("Cookie", handle));
         assertThat(stolen.statusCode()).isEqualTo(303);
         assertThat(String.join(" ", stolen.headers().allValues("Set-Cookie"))).contains("Max-Age=0");
     }
 
-    @Test
     void aVisitorWhoIsNotSignedInHasNoSession() throws IOException {
         for (String page : List.of("signin", "apply", "application", "join", "password", "forgot", "help")) {
             HttpResponse<String> answer = site.send(to("/console/" + page + ".xhtml"));
@@ -161,7 +154,6 @@ class BaselineIT {
                 .contains("lang=\"zh-CN\"");
     }
 
-    @Test
     void aRepeatedPostWithItsKeyIsDoneOnce() throws IOException {
         String body = "{\"batch\":\"ZZZZZ\"}";
         HttpResponse<String> first = once("idem-1", body);
@@ -172,7 +164,7 @@ class BaselineIT {
         assertThat(once("idem-1", "{\"batch\":\"YYYYY\"}").statusCode()).isEqualTo(409);
     }
 
-    private static HttpResponse<String> once(String key, String body) throws IOException {
+    private HttpResponse<String> once(String key, String body) throws IOException {
         return site.send(to("/api/v1/recalls/lifts")
                 .header("Authorization", "Bearer " + site.apiKey("brand-admin"))
                 .header("Content-Type", "application/json")
@@ -199,23 +191,24 @@ class BaselineIT {
         assertThat(answer.body()).doesNotContain("<script>alert");
     }
 
-    private static HttpRequest.Builder to(String path) {
+    private HttpRequest.Builder to(String path) {
         return HttpRequest.newBuilder(URI.create(site.url() + path));
     }
 
-    private static String host() {
+    private String host() {
         return URI.create(site.url()).getAuthority();
     }
 
     /** Sends a request that declares 50 MB and waits for the answer before it sends the body. */
-    private static String declared(String path) throws IOException {
+    private String declared(String path) throws IOException {
         return raw("POST " + path + " HTTP/1.1\r\nHost: " + host() + "\r\nOrigin: " + site.url()
                 + "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: " + FIFTY_MEGABYTES
                 + "\r\n\r\n");
     }
 
-    private static String chunked(String path, String key) throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", URI.create(site.url()).getPort())) {
+    private String chunked(String path, String key) throws IOException {
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), URI.create(site.url()).getPort())) {
             OutputStream out = socket.getOutputStream();
             out.write(("POST " + path + " HTTP/1.1\r\nHost: " + host() + "\r\nAuthorization: Bearer " + key
                             + "\r\nContent-Type: text/csv\r\nTransfer-Encoding: chunked\r\n\r\n")
@@ -235,8 +228,9 @@ class BaselineIT {
         }
     }
 
-    private static String raw(String request) throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", URI.create(site.url()).getPort())) {
+    private String raw(String request) throws IOException {
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), URI.create(site.url()).getPort())) {
             socket.setSoTimeout(30_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return read(socket.getInputStream());

@@ -7,21 +7,17 @@ import jakarta.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The main workflow by REST: from a catalogue file to a recall, with the verdict on one code after every step. */
-class MainJobByRestIT {
-    private static final String CATALOGUE = "gtin,name,description\n%s,Riesling Terrasse,Dry white wine\n";
+public record MainJobWalk(FreshBrand site) {
 
-    @RegisterExtension
-    static final FreshBrand site = new FreshBrand();
-
-    @Test
-    void oneItemsLifeFromTheCatalogueToTheRecall() throws Exception {
+    public void oneItemsLifeFromTheCatalogueToTheRecall() throws Exception {
         Client brand = Client.of(site, "brand-admin");
         Client distributor = Client.of(site, "distributor");
-        brand.awaitFinal(brand.accepted("/api/v1/products", "text/csv", CATALOGUE.formatted(site.gtin(4))));
+        brand.awaitFinal(brand.accepted(
+                "/api/v1/products",
+                "text/csv",
+                "gtin,name,description\n%s,Riesling Terrasse,Dry white wine\n".formatted(site.gtin(4))));
         String product = Client.row(brand.get("/api/v1/products"), "name", "Riesling Terrasse")
                 .getString("id");
         JsonObject ordered = brand.postFinalOrder(product, 1_000);
@@ -38,6 +34,7 @@ class MainJobByRestIT {
         String partner =
                 brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
         brand.postFinal("/api/v1/shipments", range(ref) + ",\"to\":\"" + partner + "\"}");
+        site.awaitProjected();
         distributor.postFinal("/api/v1/receipts", range(ref) + ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
         assertState(brand, item, "?region=DE-HH", "MATCH");
         assertState(brand, item, "?region=US-NY", "MISMATCH");
@@ -83,7 +80,6 @@ class MainJobByRestIT {
         assertThat(error.getString("code")).isEqualTo("capture.sold");
         assertThat(error.getString("subject")).isEqualTo(ref + "/7");
         assertThat(error.getString("detail")).isEqualTo(item[2] + " was sold already.");
-        System.out.println("main job: a second sale is refused: " + error);
     }
 
     private static void sameKeySameAnswer(Client brand, String ref) throws Exception {
@@ -102,7 +98,6 @@ class MainJobByRestIT {
     private static JsonObject assertState(Client client, String[] item, String query, String state) {
         JsonObject verdict = (JsonObject) client.get("/api/v1/items/" + item[1] + "/" + item[2] + query);
         assertThat(verdict.getString("state")).as(verdict.toString()).isEqualTo(state);
-        System.out.println("main job: " + state + ": " + verdict.getString("headline"));
         return verdict;
     }
 
