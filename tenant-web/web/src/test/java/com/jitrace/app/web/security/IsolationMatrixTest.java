@@ -66,7 +66,7 @@ class IsolationMatrixTest {
         }
     }
 
-    /** Roles stand in the code; the column "who" repeats them for readers of the file and for the sweep over the running product. */
+    /** Roles stand in the code; the column "who" repeats them for readers of the file. */
     @Test
     void whoMayAskIsWhatTheCodeSays() throws IOException {
         Map<String, Set<Role>> allowed = new HashMap<>();

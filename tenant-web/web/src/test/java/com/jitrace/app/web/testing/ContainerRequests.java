@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.security.Principal;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Does what a server does before the first filter: opens the request's beans, and asks the product who the caller is. */
 final class ContainerRequests extends HttpFilter {
     private static final long serialVersionUID = 1L;
+    private static final int DRAINED_BYTES_MAX = 64 << 10;
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
@@ -39,6 +41,15 @@ final class ContainerRequests extends HttpFilter {
                         }
                     },
                     response);
+        }
+        drain(request);
+    }
+
+    /** Jetty closes a connection without notice if a refused request's body has not arrived yet, and the client's next request on it would fail. */
+    private static void drain(HttpServletRequest request) throws IOException {
+        long length = request.getContentLengthLong();
+        if (length > 0 && length <= DRAINED_BYTES_MAX) {
+            request.getInputStream().transferTo(OutputStream.nullOutputStream());
         }
     }
 

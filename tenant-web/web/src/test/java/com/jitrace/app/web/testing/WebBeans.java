@@ -9,6 +9,7 @@ import com.jitrace.app.web.publicpage.ElectronicLabelServlet;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.publicpage.LegalServlet;
 import com.jitrace.app.web.publicpage.LinkAnswers;
+import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.rest.Api;
@@ -48,6 +49,7 @@ public final class WebBeans implements Extension {
             ElectronicLabelServlet.class,
             PassportServlet.class,
             LegalServlet.class,
+            MediaServlet.class,
             ResolverServlet.class,
             ChainServlet.class,
             DescriptionServlet.class,
