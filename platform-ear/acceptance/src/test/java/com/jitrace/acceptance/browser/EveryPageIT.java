@@ -108,6 +108,51 @@ class EveryPageIT {
                         .list()));
     }
 
+    @Test
+    void theStartPageTakesALinkAndEachVerdictIsAccessibleOnAWideScreen() {
+        try (Desk visitor = Desk.stranger(site, "/")) {
+            Page page = visitor.shown("public-start").page();
+            assertThat(page.getByTestId("about")).containsText("JiTrace");
+            visitor.fill("code", site.item("SOLD")).click("check");
+            assertThat(page.getByTestId("verdict")).hasAttribute("data-state", "SOLD");
+            visitor.shown("public-wide-SOLD");
+            for (String state :
+                    List.of("NOT_RELEASED", "OPEN", "MATCH", "MISMATCH", "RECALLED", "UNKNOWN", "MISTYPED")) {
+                page.navigate(site.item(state));
+                assertThat(page.getByTestId("verdict")).hasAttribute("data-state", state);
+                visitor.shown("public-wide-" + state);
+            }
+        }
+    }
+
+    @Test
+    void theChosenLanguageStaysOnTheNextPage() {
+        try (Desk desk = Desk.signIn(site, "brand-admin")) {
+            assertThat(desk.click("language").page().locator("h1")).hasText("概览");
+            assertThat(desk.open("recalls").page().locator("h1")).hasText("召回");
+        }
+    }
+
+    @Test
+    void theStoriesAndRolesOfTheDemoAreOneClickAway() {
+        new DemoTourWalk(site).walk();
+    }
+
+    @Test
+    void aPageWithAnotherBrandsIdIsThePageWithAnUnknownOne() throws IOException {
+        new PageAddressesWalk(site).askForAnotherBrandsIds();
+    }
+
+    @Test
+    void aMangledAddressGivesAnEmptyPageAndItsTextStaysText() throws IOException {
+        new PageAddressesWalk(site).askWithMangledParameters();
+    }
+
+    @Test
+    void aRoleGetsOnlyItsPages() throws IOException {
+        new PageAddressesWalk(site).askForPagesOfOtherRoles();
+    }
+
     private void walk(String role, Page page, List<String> outsideTheMenu) {
         page.onConsoleMessage(message -> {
             if (message.type().equals("error")) {

@@ -27,22 +27,9 @@ final class OrganisationClient {
     enum Kind {
         PRODUCT,
         BATCH,
-        JOB,
-        APPROVAL,
-        IMPORT,
-        ACCOUNT,
-        KEY,
-        AUTHORISATION,
         PARTY,
-        UNIT,
         CODE,
-        PICTURE,
-        FILE,
-        REPORT,
-        GATE,
-        SCAN,
-        HOLD,
-        NOTICE
+        REPORT
     }
 
     private static final Duration WITHIN = Duration.ofSeconds(60);

@@ -18,22 +18,23 @@ import javax.imageio.ImageIO;
 final class ReportWalk {
     private static final int WIDTH_PIXELS = 320;
 
+    private final BrandOffice office;
     private final BrandSite site;
     private final Browser browser;
 
-    ReportWalk(BrandSite site, Browser browser) {
-        this.site = site;
-        this.browser = browser;
+    ReportWalk(BrandOffice office) {
+        this.office = office;
+        site = office.site;
+        browser = office.site.browser();
     }
 
     void walk() throws IOException {
         try (BrowserContext plain = site.newContext(
-                        browser,
-                        new Browser.NewContextOptions()
-                                .setViewportSize(WIDTH_PIXELS, 640)
-                                .setJavaScriptEnabled(false)
-                                .setLocale("en"));
-                Desk brand = Desk.signIn(site, browser, "brand-user")) {
+                browser,
+                new Browser.NewContextOptions()
+                        .setViewportSize(WIDTH_PIXELS, 640)
+                        .setJavaScriptEnabled(false)
+                        .setLocale("en"))) {
             Page reader = plain.newPage();
             String reference = report(reader);
             String status = reader.url();
@@ -42,6 +43,7 @@ final class ReportWalk {
             evidence.isCheckedByTheVerifierAlone();
             evidence.aProgramGetsItToo();
             assertThat(plain.cookies()).isEmpty();
+            Desk brand = office.brandAt("home");
             answer(brand, reader, reference);
             evidence.keepsTheAnswerAndShowsWhatCame("Thank you. The shop was visited.");
             erase(brand, reader, status, reference);
@@ -82,16 +84,15 @@ final class ReportWalk {
     }
 
     private void answer(Desk brand, Page reader, String reference) {
-        assertThat(brand.open("home").page().getByText("reports of consumers to look at"))
-                .isVisible();
-        brand.open("reports").page().getByText(reference).click();
+        assertThat(brand.page().getByText("reports of consumers to look at")).isVisible();
+        office.brandAt("reports").page().getByText(reference).click();
         assertThat(brand.page().getByTestId("report-kind"))
                 .hasText("The code looks copied, or I saw it on another item");
         assertThat(brand.page().getByTestId("report-details"))
                 .hasText("Two bottles on the shelf carry the same code <b>here</b>.");
         assertThat(brand.page().getByTestId("report-contact")).hasText("anna@example.org");
         assertThat(brand.page().getByTestId("report-photo")).hasJSProperty("naturalWidth", 300);
-        brand.shown("console-report");
+
         brand.click("close").isRefused("Write an answer before you close the report.");
         brand.click("look").isTold("The consumer sees that you are looking into it.");
         reader.reload();
@@ -106,10 +107,9 @@ final class ReportWalk {
         assertThat(reader.getByTestId("contact")).hasCount(0);
         String status = reader.url();
         String address = status.replaceFirst("[0-9a-f]{32}", "0".repeat(32));
-        assertThat(reader.navigate(address).status())
+        assertThat(reader.request().get(address).status())
                 .as("a token that nobody has")
                 .isEqualTo(404);
-        reader.navigate(status);
     }
 
     private void erase(Desk brand, Page reader, String status, String reference) {
@@ -118,7 +118,7 @@ final class ReportWalk {
         reader.getByTestId("erase").click();
         assertThat(reader.getByTestId("erased")).isVisible();
         shown(reader, "report-erased");
-        brand.open("reports").page().getByText(reference).click();
+        office.brandAt("reports").page().getByText(reference).click();
         assertThat(brand.page().getByTestId("report-details")).containsText("are erased");
         assertThat(brand.page().getByTestId("report-photo")).hasCount(0);
     }

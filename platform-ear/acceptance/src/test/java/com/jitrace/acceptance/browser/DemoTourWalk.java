@@ -5,20 +5,14 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.jitrace.acceptance.SharedSite;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A newcomer opens /demo and reaches a story and two roles, each with one click. */
-class DemoTourIT {
-    @RegisterExtension
-    static final SharedSite site = new SharedSite();
-
-    @Test
-    void storiesAndRolesAreOneClickAway() {
+record DemoTourWalk(SharedSite site) {
+    void walk() {
         // without the site's header of a proxy, because the demo is shown to this machine only
         String url = site.url();
         try (Desk newcomer = Desk.stranger(() -> url, site.browser(), "/demo")) {
-            Page page = newcomer.inBoth("demo-tour").page();
+            Page page = newcomer.shown("demo-tour").page();
             page.getByTestId("story-recall").locator("a").click();
             assertThat(page.locator(".verdict.red")).isVisible();
 
@@ -41,7 +35,6 @@ class DemoTourIT {
             page.getByTestId("scan").fill(part);
             page.getByTestId("scan").press("Enter");
             assertThat(page.getByTestId("answer")).containsText("copy");
-            Desk.shoot(page, "demo-tour-part");
         }
     }
 }

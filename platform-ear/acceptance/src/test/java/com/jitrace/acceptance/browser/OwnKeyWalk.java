@@ -3,7 +3,9 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.acceptance.AdmittedBrand;
 import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Team;
 import com.jitrace.launcher.process.Deadline;
 import com.jitrace.rules.TestSize;
 import java.io.IOException;
@@ -18,35 +20,66 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A brand makes its key in one browser, signs in another, vetoes a report of its loss, and hands over to the example program. */
-class OwnKeyWalkIT {
-    @RegisterExtension
-    static final FreshBrand site = new FreshBrand();
+final class OwnKeyWalk {
 
     private static final Duration WITHIN = Duration.ofSeconds(60);
     private static final Path EXAMPLE =
             Path.of("../../docs/examples/own-key.mjs").toAbsolutePath();
 
-    private final OrganisationClient program = new OrganisationClient(site, site.apiKey("brand-admin"));
-    private final String product = program.first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id")
-            .id(OrganisationClient.Kind.PRODUCT);
+    private final BrandOffice office;
+    private final FreshBrand site;
+    private final AdmittedBrand brand;
+    private final OrganisationClient program;
+    private final String product;
 
-    @Test
-    void aBrandKeepsItsKey(@TempDir Path folder) throws IOException, InterruptedException {
-        try (Desk office = Desk.signIn(site, "brand-admin");
-                Desk laptop = Desk.signIn(site, "brand-admin")) {
-            String code = makeKey(office);
-            signOnAnotherComputer(laptop, code);
-            vetoALoss(laptop, office);
-            handOverToTheProgram(office, folder);
+    /** Admits another brand, because with an own key each order waits for a signature. */
+    OwnKeyWalk(BrandOffice office) throws IOException {
+        this.office = office;
+        site = office.site;
+        brand = AdmittedBrand.admit(site, "Clos de la Cle");
+        program = new OrganisationClient(site, brand.team().apiKey("brand-admin"));
+        program.post("/api/v1/products", "text/csv", "gtin,name\n" + brand.gtin(1) + ",Clos Rouge\n");
+        program.settle();
+        product = program.first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id")
+                .id(OrganisationClient.Kind.PRODUCT);
+    }
+
+    void makeKeyAndSign() {
+        try (Desk desk = signIn("brand-admin");
+                Desk laptop = signIn("brand-admin")) {
+            askForAKnownPartner(desk);
+            signOnAnotherComputer(laptop, makeKey(desk));
+            assertThat(office.go(desk, "home").page().locator("main")).containsText("The brand declined to sign this.");
+        }
+    }
+
+    void vetoAndHandOver(Path folder) throws IOException, InterruptedException {
+        try (Desk desk = signIn("brand-admin");
+                Desk laptop = signIn("brand-admin")) {
+            makeKey(desk);
+            vetoALoss(office.go(laptop, "ownkey"), desk);
+            handOverToTheProgram(desk, folder);
             if (TestSize.isFull()) {
-                checkFromOutside(office, folder);
+                checkFromOutside(desk, folder);
             }
         }
+    }
+
+    private Desk signIn(String role) {
+        return Desk.signIn(site, brand.team().user(role), Team.PASSWORD);
+    }
+
+    private void askForAKnownPartner(Desk desk) {
+        Team partner = office.secondPartner();
+        try (Desk shop = Desk.signIn(site, partner.user("distributor"), Team.PASSWORD)) {
+            String reference =
+                    office.go(shop, "team").page().getByTestId("reference").innerText();
+            office.go(desk, "partners").fill("partner-reference", reference).click("invite-known");
+        }
+        assertThat(desk.page().getByTestId("request")).hasText(partner.name() + ": waits for an operator");
+        brand.admitPartner(partner);
     }
 
     private String makeKey(Desk desk) {
@@ -54,9 +87,11 @@ class OwnKeyWalkIT {
         desk.page()
                 .onRequest(
                         request -> sent.add(String.valueOf(request.postData()).replace('+', ' ')));
-        assertThat(desk.open("ownkey").page().getByTestId("make-code")).not().isEmpty();
+        assertThat(office.go(desk, "ownkey").page().getByTestId("make-code"))
+                .not()
+                .isEmpty();
         String code = desk.page().getByTestId("make-code").textContent();
-        desk.fill("make-typed", "ABC").click("use-key").shown("own-key-make");
+        desk.fill("make-typed", "ABC").click("use-key");
         assertThat(desk.page().locator("#make-typed:invalid")).isVisible();
         desk.fill("make-typed", code).click("use-key").isTold("sent to the network");
         program.settle();
@@ -69,21 +104,21 @@ class OwnKeyWalkIT {
     private void signOnAnotherComputer(Desk desk, String code) {
         order(12, 1);
         program.post(
-                "/api/v1/partners/" + site.brand().party(site.partner()) + "/authorisations",
+                "/api/v1/partners/" + brand.party(office.secondPartner()) + "/authorisations",
                 "{\"acts\":[\"sell\"],\"products\":[\"*\"],\"regions\":[\"FR\"],\"from\":"
                         + Instant.now().toEpochMilli() + ",\"until\":"
                         + Instant.now().plus(Duration.ofDays(30)).toEpochMilli() + "}");
         order(99, 3);
-        assertThat(desk.open("codes").page().getByTestId("batch-advice").first())
+        assertThat(office.go(desk, "codes").page().getByTestId("batch-advice").first())
                 .containsText("own key");
-        desk.shown("own-key-codes").click("to-signing");
+        desk.click("to-signing");
         assertThat(desk.page().locator("[data-reading]"))
-                .containsText(new String[] {"Codes12", site.partnerName(), "Codes99"});
+                .containsText(new String[] {"Codes12", office.secondPartner().name(), "Codes99"});
         assertThat(desk.page().getByTestId("sign").first()).isHidden();
         desk.click(desk.page().getByTestId("decline").last()).isTold("declined");
         desk.fill("restore-typed", code.toLowerCase(Locale.ROOT)).click("restore");
         assertThat(desk.page().getByTestId("key-here")).isVisible();
-        desk.inBoth("own-key-requests").click("sign-all").isTold("Signed");
+        desk.shown("own-key-requests").click("sign-all").isTold("Signed");
         program.settle();
         assertThat(program.get("/api/v1/submissions?state=REFUSED").getAsJsonArray())
                 .hasSize(1);
@@ -92,13 +127,14 @@ class OwnKeyWalkIT {
     }
 
     private void vetoALoss(Desk withoutKey, Desk withKey) {
+        assertThat(withoutKey.page().getByTestId("lost-code")).not().isEmpty();
         withoutKey
                 .fill("lost-typed", withoutKey.page().getByTestId("lost-code").textContent())
                 .click("report-lost")
                 .isTold("The change is sent");
         program.settle();
         try (Desk stranger = Desk.stranger(site, "/trust/")) {
-            assertThat(stranger.shown("own-key-trust").page().getByTestId("licences"))
+            assertThat(stranger.page().getByTestId("licences"))
                     .containsText(
                             withKey.page().getByTestId("public-key").textContent() + " This key was reported lost");
         }
@@ -115,7 +151,8 @@ class OwnKeyWalkIT {
     private void handOverToTheProgram(Desk desk, Path folder) throws IOException {
         Files.writeString(
                 folder.resolve("settings"),
-                "JITRACE_URL=" + site.url() + "\nJITRACE_API_KEY=" + site.apiKey("brand-admin"));
+                "JITRACE_URL=" + site.url() + "\nJITRACE_API_KEY="
+                        + brand.team().apiKey("brand-admin"));
         example(folder, 0, "register");
         desk.page().reload();
         assertThat(desk.page().getByTestId("request")).containsText("does not have the new key");
@@ -124,13 +161,13 @@ class OwnKeyWalkIT {
         String batch = order(5, 1);
         example(folder, 1, "sign", batch, product, "4");
         example(folder, 0, "sign", batch, product, "5");
-        desk.open("codes").untilFinal("batch-state");
+        office.go(desk, "codes").untilFinal("batch-state");
     }
 
     /** The chain, the export and each countersigned code pass the public checkers. */
     private void checkFromOutside(Desk desk, Path folder) throws IOException, InterruptedException {
         desk.open("team").click("to-leaving").click("export-site").isTold("second administrator");
-        try (Desk second = Desk.signIn(site, "brand-admin-2")) {
+        try (Desk second = signIn("brand-admin-2")) {
             second.open("approvals")
                     .click(second.page().getByLabel(Pattern.compile("^Approve.*all data")))
                     .isTold("Approved");

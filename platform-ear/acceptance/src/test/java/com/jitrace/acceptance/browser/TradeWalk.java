@@ -1,0 +1,93 @@
+package com.jitrace.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Team;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
+
+/** A brand authorises a partner, which sells by one scan in its shop. Then the partnership ends, and the stock comes back. */
+final class TradeWalk {
+
+    private final BrandOffice office;
+    private final FreshBrand site;
+
+    TradeWalk(BrandOffice office) {
+        this.office = office;
+        site = office.site;
+    }
+
+    void walk() {
+        Team partner = office.secondPartner();
+        authoriseAndRevoke(partner.name());
+        Makers.authorise(
+                office.program,
+                site.brand().party(partner),
+                office.productId(1),
+                "[\"receive\",\"ship\",\"sell\",\"return\"]");
+        Desk brand = office.brandAt("sites")
+                .upload("file", "shops.csv", "门店,省份,经销商\n春熙路店,DE-HH," + site.partnerName())
+                .click("take-file")
+                .isTold("Sites added: 1");
+        assertThat(brand.page().getByTestId("tab-assemble")).hasCount(0);
+        String item = office.heldBy(partner, 3).link(0);
+        try (Desk shop = Desk.signIn(site, partner.user("distributor"), Team.PASSWORD)) {
+            openAShop(shop);
+            sellAtTheTill(shop, partner, item);
+        }
+        assertThat(office.check(item)).contains("Harbour &lt;b&gt;shop&lt;/b&gt;");
+        endThePartnership(partner.name());
+    }
+
+    private void authoriseAndRevoke(String name) {
+        Desk brand = office.brandAt("partners").chooseLabel("viewer", site.partnerName());
+        Page page = brand.page();
+        page.locator("#v\\:others").getByLabel(name).check();
+        brand.click("show-partners").isTold("Saved.");
+        assertThat(page.getByTestId("sight").first()).hasText(site.partnerName() + " → " + name);
+        brand.chooseLabel("partner", name)
+                .fill("days", "30")
+                .tick("sell")
+                .tick("Germany")
+                .click("authorise")
+                .isTold("on its way to the chain");
+        office.program.settle();
+        office.brandAt("partners").click(page.getByLabel("Revoke: " + name));
+        brand.fill("typed", "somebody else").click("revoke").isRefused("Nothing was revoked");
+        brand.fill("typed", name).click("revoke").isTold("The revocation is on its way");
+    }
+
+    private void openAShop(Desk shop) {
+        office.go(shop, "sites")
+                .click("add")
+                .fill("name", "Harbour <b>shop</b>")
+                .fill("region", "Hamburg")
+                .click("save-site")
+                .isTold("The site is saved")
+                .click("to-staff");
+        shop.page().getByTestId("account").selectOption(new SelectOption().setIndex(1));
+        shop.click("assign").isTold("now works at this site");
+    }
+
+    private void sellAtTheTill(Desk shop, Team partner, String item) {
+        Page page = office.go(shop, "sell").page();
+        assertThat(page.getByTestId("code")).isFocused();
+        page.keyboard().insertText(item);
+        page.keyboard().press("Enter");
+        shop.isTold("1 item is recorded as sold");
+        new OrganisationClient(site, partner.apiKey("distributor")).settle();
+        site.brand().team().catchUpWith(partner);
+        shop.fill("sold", item).click("hand-over");
+        assertThat(page.getByTestId("receipt-code")).isVisible();
+        shop.shown("console-till-receipt");
+    }
+
+    private void endThePartnership(String name) {
+        Desk brand = office.brandAt("tiers");
+        brand.click(brand.page().getByLabel("End the partnership: " + name));
+        assertThat(brand.page().getByTestId("stock-left")).containsText("still there");
+        brand.shown("console-tiers-end").fill("typed", name).click("end").isTold("to be received");
+    }
+}
