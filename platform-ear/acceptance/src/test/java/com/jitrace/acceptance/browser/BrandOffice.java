@@ -119,7 +119,6 @@ final class BrandOffice implements AutoCloseable {
         String batch = stock(count);
         ship(batch, 0, count - 1, partner);
         Goods goods = goods(batch);
-        partner.catchUpWith(site.brand().team());
         OrganisationClient receiver = new OrganisationClient(site, partner.apiKey("distributor"));
         receiver.post("/api/v1/receipts", items(batch, 0, count - 1) + ",\"region\":\"DE-HH\"}");
         receiver.settle();

@@ -7,6 +7,7 @@ import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Team;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
+import java.util.List;
 
 /** A brand authorises a partner, which sells by one scan in its shop. Then the partnership ends, and the stock comes back. */
 final class TradeWalk {
@@ -36,6 +37,7 @@ final class TradeWalk {
         try (Desk shop = Desk.signIn(site, partner.user("distributor"), Team.PASSWORD)) {
             openAShop(shop);
             sellAtTheTill(shop, partner, item);
+            resellAnothersReturn(shop, partner);
         }
         assertThat(office.check(item)).contains("Harbour &lt;b&gt;shop&lt;/b&gt;");
         endThePartnership(partner.name());
@@ -78,10 +80,24 @@ final class TradeWalk {
         page.keyboard().press("Enter");
         shop.isTold("1 item is recorded as sold");
         new OrganisationClient(site, partner.apiKey("distributor")).settle();
-        site.brand().team().catchUpWith(partner);
         shop.fill("sold", item).click("hand-over");
         assertThat(page.getByTestId("receipt-code")).isVisible();
         shop.shown("console-till-receipt");
+    }
+
+    private void resellAnothersReturn(Desk shop, Team partner) {
+        BrandOffice.Goods goods = office.goods(office.stock(1));
+        String scan = "{\"codes\":[\"" + goods.code(0) + "\"],\"region\":\"DE-HH\"}";
+        office.program.post("/api/v1/sales", scan);
+        office.program.settle();
+        OrganisationClient till = new OrganisationClient(site, partner.apiKey("distributor"));
+        for (String step : List.of("returns", "sales")) {
+            till.post("/api/v1/" + step, scan);
+            till.settle();
+        }
+        shop.fill("sold", goods.link(0)).click("hand-over").isRefused("Enter its hidden code");
+        shop.fill("inner", goods.rows().getFirst()[4]).click("hand-over");
+        assertThat(shop.page().getByTestId("receipt-code")).isVisible();
     }
 
     private void endThePartnership(String name) {

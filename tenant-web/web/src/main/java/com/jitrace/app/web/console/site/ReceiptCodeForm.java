@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.site;
 import com.google.zxing.WriterException;
 import com.jitrace.app.consumer.ownership.IssuingReceiptCodes;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.web.console.layout.QrPicture;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -29,13 +30,20 @@ public class ReceiptCodeForm {
 
     /** Stays on the page, so that the secret is in no address. */
     public void issue() throws WriterException {
-        switch (issuing.issue(code, hiddenCode)) {
+        String scanned = code;
+        code = "";
+        switch (issuing.issue(scanned, hiddenCode)) {
             case OwnerAnswer.Granted<IssuingReceiptCodes.ReceiptCode> issued ->
                 pictures = List.of(QrPicture.of(issued.value().url()));
-            case OwnerAnswer.Refused<IssuingReceiptCodes.ReceiptCode> refused ->
+            case OwnerAnswer.Refused<IssuingReceiptCodes.ReceiptCode> refused -> {
                 shell.refuse(shell.say("m.refused." + refused.reason()));
+                if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED
+                        || refused.reason() == OwnerRefusal.HIDDEN_CODE) {
+                    // a scanner would send the form again before the hidden code is typed
+                    code = scanned;
+                }
+            }
         }
-        code = "";
         hiddenCode = "";
     }
 
