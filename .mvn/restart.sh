@@ -23,7 +23,7 @@ checksum_of_sources() (
 
 # the file with the launcher's class path, which platform-ear/run writes at the end of a build
 is_intact() {
-  [ -f "$1" ] && [ -d "$application" ] && [ -z "$(find "$application" -type d -newer "$1")" ] &&
+  [ -f "$1" ] && [ -d "$application" ] && [ -z "$(find "$application" -newer "$1")" ] &&
     tr : '\0' < "$1" | xargs -0 ls > /dev/null 2>&1
 }
 
