@@ -14,7 +14,7 @@ public interface Site {
         return Map.of();
     }
 
-    /** Waits until what is final for one organisation of the test is known to the others, where the site can tell. */
+    /** Waits until public pages have what is final for each organisation of the test; only signed-in requests wait by themselves. */
     default void awaitProjected() {}
 
     default BrowserContext newContext(Browser browser) {

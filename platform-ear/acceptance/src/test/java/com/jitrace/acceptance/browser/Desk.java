@@ -23,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A signed-in user at the console, in a browser context of its own. It collects the errors of scripts and styles on the pages. */
 final class Desk implements AutoCloseable {
@@ -50,8 +49,6 @@ final class Desk implements AutoCloseable {
     private final BrowserContext context;
     private final Page page;
     private final List<String> broken = new ArrayList<>();
-    private static final AtomicInteger CLICKS = new AtomicInteger();
-    private static final AtomicInteger LOADS = new AtomicInteger();
 
     private Desk(Site site, Browser browser) {
         context = site.newContext(
@@ -62,7 +59,6 @@ final class Desk implements AutoCloseable {
                         .setIgnoreHTTPSErrors(site.url().startsWith("https:")) // self-signed in tests
                         .setAcceptDownloads(true));
         page = context.newPage();
-        page.onLoad(loaded -> LOADS.incrementAndGet());
         page.onPageError(broken::add);
         page.onConsoleMessage(message -> {
             if (message.text().contains("Content Security Policy")) {
@@ -108,16 +104,6 @@ final class Desk implements AutoCloseable {
         return page;
     }
 
-    /** Clicks on buttons and links since this process began; choices in lists do not count. */
-    static int clicks() {
-        return CLICKS.get();
-    }
-
-    /** Pages loaded since this process began. */
-    static int loads() {
-        return LOADS.get();
-    }
-
     /** The session's cookies as the value of a request header. */
     String cookies() {
         return context.cookies().stream()
@@ -153,14 +139,12 @@ final class Desk implements AutoCloseable {
             if (next.isEmpty()) {
                 break;
             }
-            CLICKS.incrementAndGet();
             page.locator(next).click();
         }
         return element;
     }
 
     Desk tick(String label) {
-        CLICKS.incrementAndGet();
         inSight(page.getByLabel(label, new Page.GetByLabelOptions().setExact(true)))
                 .check();
         return this;
@@ -209,7 +193,6 @@ final class Desk implements AutoCloseable {
     }
 
     Desk click(Locator elements) {
-        CLICKS.incrementAndGet();
         inSight(elements.first()).click();
         page.waitForLoadState();
         return this;

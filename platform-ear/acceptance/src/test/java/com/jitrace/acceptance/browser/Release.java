@@ -1,14 +1,13 @@
 package com.jitrace.acceptance.browser;
-import com.jitrace.rules.OutsideData;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.Running;
 import com.jitrace.launcher.settings.Settings;
+import com.jitrace.rules.OutsideData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

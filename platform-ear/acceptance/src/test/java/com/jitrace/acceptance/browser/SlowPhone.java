@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.jitrace.acceptance.SharedSite;
-import com.jitrace.acceptance.TimeLimit;
+import com.jitrace.rules.Ratio;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
@@ -23,8 +23,8 @@ final class SlowPhone {
     private static final double UP_BYTES_A_SECOND = 750e3 * 0.9 / 8;
     private static final int PROCESSOR_SLOWER = 4;
     private static final int VISITS = 5;
-    /** Twice the target. */
-    private static final int PAINT_MILLIS_MAX = 3_600;
+    /** The target of 1.8 s is 3.2 round trips. */
+    private static final double ROUND_TRIPS_MAX = 4.5;
 
     private static final String LARGEST_PAINT =
             "() => new Promise(done => { let last; new PerformanceObserver(list => last = list.getEntries().at(-1))"
@@ -44,10 +44,11 @@ final class SlowPhone {
                 .sorted(Comparator.comparingInt(paint -> Integer.parseInt(paint[0])))
                 .toList();
         String[] median = seen.get(VISITS / 2);
-        TimeLimit.check(
+        Ratio.atMost(
                 "slow phone: " + what + ": slowest " + seen.getLast()[0] + " ms; median paint of " + median[1],
                 Integer.parseInt(median[0]),
-                PAINT_MILLIS_MAX);
+                LATENCY_MILLIS,
+                ROUND_TRIPS_MAX);
     }
 
     private String once(String address) {
