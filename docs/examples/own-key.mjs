@@ -1,4 +1,4 @@
-// Keeps a brand's own key in a file, and signs an order of codes only if it is the one that you name. See ../own-key.md.
+// Keeps a brand's own key in a file, and signs an order of codes only if it is the one that you name. See ../protect/own-key.md.
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

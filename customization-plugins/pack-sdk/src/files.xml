@@ -48,7 +48,7 @@
     </jar>
     <checksum algorithm="SHA-1" fileext=".sha1"><fileset dir="${files}" includes="**/*.jar,**/*.pom"/></checksum>
     <checksum algorithm="SHA-256" fileext=".sha256"><fileset dir="${files}" includes="**/*.jar,**/*.pom"/></checksum>
-    <copy file="${root}/docs/first-pack.md" todir="${files}"/>
+    <copy file="${root}/docs/customise/first-pack.md" todir="${files}"/>
   </target>
 
   <target name="template">

@@ -3,7 +3,7 @@
 <glassfish-web-app>
   <context-root>/</context-root>
   <session-config>
-    <!-- The container's handle; what opens a session is the secret beside it (docs/security.md).
+    <!-- The container's handle; what opens a session is the secret beside it (docs/operate/security.md).
          cookieSecure=dynamic: Secure whenever the request came by TLS. -->
     <cookie-properties>
       <property name="cookiePath" value="/"/>

@@ -1,4 +1,4 @@
-// A brand's own keys in this browser. Each is derived from the 16 bytes of its backup code (docs/own-key.md).
+// A brand's own keys in this browser. Each is derived from the 16 bytes of its backup code (docs/protect/own-key.md).
 import { derive, utf8 } from '/m/keys.js';
 import { change, read, write } from '/m/store.js';
 import { getPublicKeyAsync, signAsync } from '/static/noble-ed25519.js';

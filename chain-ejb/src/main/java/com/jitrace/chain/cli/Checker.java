@@ -32,7 +32,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The entry point of jitrace-checker.jar, one file that needs only Java (docs/checking.md). It finds out what it was given and checks that. */
+/** The entry point of jitrace-checker.jar, one file that needs only Java (docs/protect/checking.md). It finds out what it was given and checks that. */
 public final class Checker {
     private static final int NOT_PROVED = 1;
     private static final int WRONG_ARGUMENTS = 2;

@@ -96,7 +96,7 @@ public final class Main {
         System.err.println("       chain.jar rotate <home>                      (one more vote key for a node)");
         System.err.println(
                 "       chain.jar approve <file to sign> <seed file>     (an operator signs without the server)");
-        System.err.println("       when a height stands still (docs/operating/validators.md), on stopped nodes:");
+        System.err.println("       when a height stands still (docs/operate/validators.md), on stopped nodes:");
         System.err.println("       chain.jar report <folder>              (what this validator knows; its epoch ends)");
         System.err.println("       chain.jar settle <folder> <report or vkey of a new validator>...");
         System.err.println("       chain.jar approve <document> <seed file> <operator>");

@@ -1,6 +1,6 @@
 package com.jitrace.chain.simulation;
 
-/** The guarantees of the chain, numbered as in docs/security.md; only those that a chain without the application can break. */
+/** The guarantees of the chain, numbered as in docs/operate/security.md; only those that a chain without the application can break. */
 public enum Promise {
     C1("agreement"),
     C2("validity"),

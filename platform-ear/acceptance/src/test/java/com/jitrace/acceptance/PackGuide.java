@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Follows docs/first-pack.md: runs each block of commands, and puts each block of code where the line before it says. */
+/** Follows docs/customise/first-pack.md: runs each block of commands, and puts each block of code where the line before it says. */
 final class PackGuide {
     private static final Pattern BLOCK =
             Pattern.compile("(?ms)^(?<before>[^\\n]*)\\n+```(?<language>\\w+)\\n(?<text>.*?)^```$");
@@ -66,7 +66,7 @@ final class PackGuide {
 
     /** Does all up to the restart. */
     void follow() throws IOException, InterruptedException {
-        Matcher block = BLOCK.matcher(Files.readString(Running.root().resolve("docs/first-pack.md")));
+        Matcher block = BLOCK.matcher(Files.readString(Running.root().resolve("docs/customise/first-pack.md")));
         while (block.find()) {
             String text = block.group("text");
             switch (block.group("language")) {

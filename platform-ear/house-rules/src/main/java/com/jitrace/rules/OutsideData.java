@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.opentest4j.TestAbortedException;
 
-/** Test data that are not in the repository, but in {@code ../shared} beside it. docs/testing.md says where they come from. */
+/** Test data that are not in the repository, but in {@code ../shared} beside it. docs/develop/testing.md says where they come from. */
 public final class OutsideData {
     private OutsideData() {}
 

@@ -67,6 +67,16 @@ class ManualTest {
     }
 
     @Test
+    void theIndexNamesEachPageOfATask() throws IOException {
+        Path docs = ROOT.resolve("docs");
+        List<String> ofTasks = pages().stream()
+                .map(page -> docs.relativize(page).toString())
+                .filter(page -> page.matches("((?!spec/|zh/)[a-z]+/)?[a-z-]+\\.md"))
+                .toList();
+        assertThat(found(LINK, read(docs.resolve("README.md")), 1)).containsAll(ofTasks);
+    }
+
+    @Test
     void noFileCitesAPageThatIsNotHere() throws IOException {
         List<String> missing = new ArrayList<>();
         for (Path file : files()) {
@@ -108,8 +118,8 @@ class ManualTest {
             }
         }
         read.removeAll(INTERNAL);
-        Set<String> described = new TreeSet<>(found(SETTING, read(ROOT.resolve("docs/operating/install.md")), 0));
-        described.addAll(found(SETTING, read(ROOT.resolve("docs/operating/chain-cli.md")), 0));
+        Set<String> described = new TreeSet<>(found(SETTING, read(ROOT.resolve("docs/operate/install.md")), 0));
+        described.addAll(found(SETTING, read(ROOT.resolve("docs/operate/chain-cli.md")), 0));
         assertThat(described).isEqualTo(read);
     }
 
@@ -118,7 +128,7 @@ class ManualTest {
         Pattern usage = Pattern.compile("chain\\.jar ([a-z]+) ");
         Set<String> commands = new TreeSet<>(
                 found(usage, read(ROOT.resolve("chain-ejb/src/main/java/com/jitrace/chain/cli/Main.java")), 1));
-        String table = read(ROOT.resolve("docs/operating/chain-cli.md")).split("\n\n## ", 2)[0];
+        String table = read(ROOT.resolve("docs/operate/chain-cli.md")).split("\n\n## ", 2)[0];
         Set<String> described = table.lines()
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(line -> found(Pattern.compile("`([a-z]+)`"), line, 1).stream())

@@ -43,7 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The pack for batteries; docs/packs/battery.md names its sources. */
+/** The pack for batteries; docs/customise/packs/battery.md names its sources. */
 public class BatteryPack implements IndustryPack {
     private static final List<String> COLUMNS = Stream.of(
                     "day",

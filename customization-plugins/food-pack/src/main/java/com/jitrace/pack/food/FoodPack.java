@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Food and its cold chain. The sources are in docs/packs/food.md. */
+/** Food and its cold chain. The sources are in docs/customise/packs/food.md. */
 public final class FoodPack implements IndustryPack {
     @Override
     public String id() {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Watches, jewellery, leather goods and fashion. The sources are in docs/packs/luxury.md. */
+/** Watches, jewellery, leather goods and fashion. The sources are in docs/customise/packs/luxury.md. */
 public final class LuxuryPack implements IndustryPack {
     @Override
     public String id() {

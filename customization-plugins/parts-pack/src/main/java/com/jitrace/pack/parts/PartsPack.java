@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Automotive and electronic parts. The sources are in docs/packs/parts.md. */
+/** Automotive and electronic parts. The sources are in docs/customise/packs/parts.md. */
 public final class PartsPack implements IndustryPack {
     @Override
     public String id() {

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Medicines for human use. The sources are in docs/packs/pharma.md. */
+/** Medicines for human use. The sources are in docs/customise/packs/pharma.md. */
 public final class PharmaPack implements IndustryPack {
     @Override
     public String id() {

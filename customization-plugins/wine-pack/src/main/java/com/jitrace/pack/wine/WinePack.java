@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Wines and spirits, with baijiu. The sources are in docs/packs/wine.md. */
+/** Wines and spirits, with baijiu. The sources are in docs/customise/packs/wine.md. */
 public final class WinePack implements IndustryPack {
     @Override
     public String id() {

@@ -47,7 +47,7 @@ final class ChangedFilesWalk {
     }
 
     private static List<String> listed(String heading) throws IOException {
-        String manual = Files.readString(Running.root().resolve("docs/checking.md"));
+        String manual = Files.readString(Running.root().resolve("docs/protect/checking.md"));
         int start = manual.indexOf(heading);
         return Pattern.compile("(?<=`)[\\w./]+(?=`)")
                 .matcher(manual.substring(start, manual.indexOf("\n#", start)))

@@ -58,7 +58,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
                         .resolve("jitrace-chain.txt"),
                 chain + "\n");
         String server = Nginx.sample(
-                "docs/checking.md",
+                "docs/protect/checking.md",
                 Map.of(
                         "listen 80",
                         "listen 127.0.0.1:" + port,

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Single sign-on with a real provider and the real clock. It waits for minutes, so it runs only by its name: see docs/testing.md. */
+/** Single sign-on with a real provider and the real clock. It waits for minutes, so it runs only by its name: see docs/develop/testing.md. */
 class SignOnWithKeycloak {
     private static final String REALM = """
             {"realm":"works","enabled":true,"revokeRefreshToken":true,

@@ -10,7 +10,7 @@ import com.microsoft.playwright.Page;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** A brand's administrator tries the pack of docs/first-pack.md. */
+/** A brand's administrator tries the pack of docs/customise/first-pack.md. */
 public final class TeaWalk implements AutoCloseable {
     private static final Duration SHOWN_WITHIN = Duration.ofMinutes(2);
     private static final String TASTING = "/console/steps.xhtml?step=tea.taste";

@@ -18,7 +18,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Debian's nginx on loopback in front of the product, set up as the manual says, with a self-signed certificate. */
 final class TlsProxy implements AutoCloseable {
-    private static final String MANUAL = "docs/operating/install.md";
+    private static final String MANUAL = "docs/operate/install.md";
     private final Nginx nginx;
     private final int port;
     private final SSLSocketFactory visitors;

@@ -100,7 +100,7 @@ public final class CommandLine {
         commands.forEach((name, entry) -> say.accept(String.format("  %-13s %s", name, entry.usage())));
         say.accept("");
         say.accept("Settings: JITRACE_CONF, else /etc/jitrace.conf, else " + root.resolve("etc/jitrace.conf"));
-        say.accept("Manual:   " + root.resolve("docs/operating/install.md"));
+        say.accept("Manual:   " + root.resolve("docs/operate/install.md"));
     }
 
     private static int start(Installation installation, List<String> arguments, Consumer<String> tell) {

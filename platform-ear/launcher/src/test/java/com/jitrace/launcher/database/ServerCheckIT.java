@@ -98,7 +98,7 @@ class ServerCheckIT {
     @Test
     void theManualHasTheSameLines() throws IOException {
         String manual =
-                Files.readString(Path.of(System.getProperty("jitrace.root", "../.."), "docs/operating/install.md"));
+                Files.readString(Path.of(System.getProperty("jitrace.root", "../.."), "docs/operate/install.md"));
         for (boolean mariaDb : List.of(true, false)) {
             assertThat(manual.replaceAll("\\s+", " "))
                     .contains(AdministratorRights.grants(mariaDb, "'jitrace_admin'@'%'"));

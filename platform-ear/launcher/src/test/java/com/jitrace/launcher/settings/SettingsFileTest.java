@@ -23,7 +23,7 @@ class SettingsFileTest {
 
     @Test
     void theSampleOffersEverySettingOfTheManual() throws IOException {
-        String manual = Files.readString(Path.of("../../docs/operating/install.md"))
+        String manual = Files.readString(Path.of("../../docs/operate/install.md"))
                 .split("\n## Settings\n")[1]
                 .split("\n## ")[0];
         Set<String> rows = Pattern.compile("(?m)^\\| .*")

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes the static site that answers for a brand's codes and passports without this service (docs/checking.md). */
+/** Writes the static site that answers for a brand's codes and passports without this service (docs/protect/checking.md). */
 @ApplicationScoped
 class ExportedSite {
     /** Each code is a file, and the ZIP's directory is kept in memory until its end. */

@@ -138,7 +138,7 @@ record Settings(
         String required(String name) {
             return find(name)
                     .orElseThrow(() -> new IllegalStateException(
-                            "the setting " + name + " is missing; the launcher sets it (docs/operating/install.md)"));
+                            "the setting " + name + " is missing; the launcher sets it (docs/operate/install.md)"));
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lets an owner say where messages about an item go. The owner's key signs each request (docs/owner-messages.md). */
+/** Lets an owner say where messages about an item go. The owner's key signs each request (docs/protect/owner-messages.md). */
 @ApplicationScoped
 public class SubscribingOwners {
     /** A further phone replaces the oldest. */

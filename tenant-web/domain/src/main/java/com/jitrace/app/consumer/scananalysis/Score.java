@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * How strongly a code's checks suggest copies: a running sum of points that forgets half in five weeks, so it splits exactly into its causes.
- * docs/alerts.md has the model and what it finds.
+ * docs/protect/alerts.md has the model and what it finds.
  *
  * @param points by cause, as of the day
  * @param day the last day with a check, and what that day has added

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a scanned, pasted or typed text names (docs/inputs.md). No part is checked here, and a missing one is "". The gate's page has the same
+ * What a scanned, pasted or typed text names (docs/integrate/inputs.md). No part is checked here, and a missing one is "". The gate's page has the same
  * rules in {@code label-text.js}, for the time without a network.
  *
  * @param gtin 14 digits

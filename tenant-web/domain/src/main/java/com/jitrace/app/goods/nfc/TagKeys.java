@@ -9,7 +9,7 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The keys of one item's tag (docs/nfc.md). No two items share a key, so a chip that is broken open gives away nothing about another. */
+/** The keys of one item's tag (docs/protect/nfc.md). No two items share a key, so a chip that is broken open gives away nothing about another. */
 public final class TagKeys {
     static final int KEYS = 5;
 

@@ -1,4 +1,4 @@
-/* The command line of jitrace-checker.mjs (docs/checking.md). */
+/* The command line of jitrace-checker.mjs (docs/protect/checking.md). */
 /* global process */
 import { checkDossier, checkExport, createHash, siteOf } from './archives.js';
 import { demand, provedAnswer, signersOf } from './details.js';

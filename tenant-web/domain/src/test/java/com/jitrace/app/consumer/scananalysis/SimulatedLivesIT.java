@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs simulated lives of honest items, copied codes and diverted lots against the product's own devices, score and rule for lots, and prints the
- * figures of docs/alerts.md. {@code -Dseed} gives other lives.
+ * figures of docs/protect/alerts.md. {@code -Dseed} gives other lives.
  */
 @Tag("everyday")
 class SimulatedLivesIT {

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Okta, Entra ID or Google with the differences that docs/operating/single-sign-on.md lists. Each refresh token but Google's works once. */
+/** Okta, Entra ID or Google with the differences that docs/operate/single-sign-on.md lists. Each refresh token but Google's works once. */
 final class VendorMock {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 

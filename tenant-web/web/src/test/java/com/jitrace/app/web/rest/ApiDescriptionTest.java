@@ -103,8 +103,10 @@ class ApiDescriptionTest {
 
     @Test
     void theTablesOfTheManualComeFromTheDescription() throws IOException {
-        Path manual =
-                Path.of("src").toRealPath().resolve("../../../docs/rest-api.md").normalize();
+        Path manual = Path.of("src")
+                .toRealPath()
+                .resolve("../../../docs/integrate/rest-api.md")
+                .normalize();
         String written = Files.readString(manual);
         String generated = ManualTables.regenerate(written);
         Path right = Path.of("target/rest-api.md");

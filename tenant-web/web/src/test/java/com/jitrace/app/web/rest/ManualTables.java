@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the tables of docs/rest-api.md from the description. Each follows a comment that names its tag, or "Bodies". */
+/** Writes the tables of docs/integrate/rest-api.md from the description. Each follows a comment that names its tag, or "Bodies". */
 final class ManualTables {
     private static final ApiDescription API = ApiDescription.BUILT;
     private static final Pattern TABLE = Pattern.compile("(<!-- generated: (.+) -->\\n)(?:\\|.*\\n)*");

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Where an owner wants to be told about an item (docs/owner-messages.md). */
+/** Where an owner wants to be told about an item (docs/protect/owner-messages.md). */
 @Path("items/{gtin}/{serial}/subscriptions")
 @Produces("application/json")
 @RequestScoped

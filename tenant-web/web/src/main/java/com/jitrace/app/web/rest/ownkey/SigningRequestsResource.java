@@ -40,7 +40,7 @@ public class SigningRequestsResource {
             @Schema(description = "When a signature of this message expires, in milliseconds since 1970")
             long notAfter,
 
-            @Schema(description = "The text to check, and to sign as UTF-8 (docs/own-key.md)")
+            @Schema(description = "The text to check, and to sign as UTF-8 (docs/protect/own-key.md)")
             String message) {}
 
     public record CountersignatureRequest(
