@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.BrandSite;
-import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
@@ -15,7 +14,6 @@ import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 
 /** A distributor with Chromium's virtual authenticator and an authenticator app. */
 final class PasskeyWalk implements AutoCloseable {
@@ -133,12 +131,9 @@ final class PasskeyWalk implements AutoCloseable {
     }
 
     private void awaitOn(String name, String id) {
-        assertThat(Deadline.await(Duration.ofSeconds(60), () -> {
-                    page.navigate(url + "/console/" + name + ".xhtml");
-                    return page.getByTestId(id).isVisible();
-                }))
-                .as(id)
-                .isTrue();
+        page.navigate(url + "/console/" + name + ".xhtml");
+        DeskSteps.until(desk, "[data-testid=" + id + "]", "");
+        assertThat(page.getByTestId(id)).isVisible();
     }
 
     private void change(String sql) throws SQLException {

@@ -3,7 +3,6 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -116,11 +115,7 @@ final class Winery implements AutoCloseable {
     }
 
     void authorises() {
-        assertThat(Deadline.await(FINAL_WITHIN, () -> {
-                    mei.open("partners");
-                    return mei.page().getByTestId("partner").count() > 0;
-                }))
-                .isTrue();
+        DeskSteps.until(mei.open("partners"), "[data-testid=partner]", "");
         mei.chooseLabel("partner", "Handel am Fleet")
                 .tick("receive")
                 .tick("ship")
@@ -129,11 +124,7 @@ final class Winery implements AutoCloseable {
                 .tick("Germany")
                 .click("authorise");
         mei.isTold("on its way to the chain");
-        assertThat(Deadline.await(FINAL_WITHIN, () -> {
-                    mei.open("partners");
-                    return mei.page().getByTestId("auth-state").count() > 0;
-                }))
-                .isTrue();
+        DeskSteps.until(mei.open("partners"), "[data-testid=auth-state]", "");
     }
 
     /** Ships by item numbers; the cases and their pallet stay packed. */
@@ -171,12 +162,7 @@ final class Winery implements AutoCloseable {
     }
 
     private void awaitAtDeliveries(String what) {
-        assertThat(Deadline.await(FINAL_WITHIN, () -> {
-                    mei.open("incoming");
-                    return mei.page().getByTestId(what).count() > 0;
-                }))
-                .as("the deliveries page comes to show " + what)
-                .isTrue();
+        DeskSteps.until(mei.open("incoming"), "[data-testid=" + what + "]", "");
     }
 
     void readsTheReport(String words) {
