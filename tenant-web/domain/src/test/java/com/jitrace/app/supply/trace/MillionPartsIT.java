@@ -152,14 +152,14 @@ class MillionPartsIT {
     @Test
     @Tag("benchmark")
     void aLotIsFollowedInTime() {
-        measure("a lot of " + LOT_PARTS + " parts is followed", 2.6, MillionPartsIT::followALot);
+        measure("a lot of " + LOT_PARTS + " parts is followed", 7, MillionPartsIT::followALot);
     }
 
     @Test
     @Tag("benchmark")
     void theFirstPageOfAWalkIsReadInTime() {
-        measure("forward from a lot", 3, MillionPartsIT::walkForward);
-        measure("back from a finished item", 3, MillionPartsIT::walkBack);
+        measure("forward from a lot", 7, MillionPartsIT::walkForward);
+        measure("back from a finished item", 7, MillionPartsIT::walkBack);
     }
 
     private static void followALot() {
@@ -210,7 +210,7 @@ class MillionPartsIT {
         System.out.printf(
                 "%,d relations, %s: first %d ms, median %d ms, worst %d ms%n",
                 RELATIONS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1]);
-        ReferenceWork.atMost(what, (double) millis[ROUNDS / 2], timesMax);
+        ReferenceWork.atMost(what, (double) millis[ROUNDS - 1], timesMax);
     }
 
     private static Origin origin(int lot) {

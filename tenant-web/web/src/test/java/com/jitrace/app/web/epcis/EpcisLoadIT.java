@@ -50,7 +50,7 @@ class EpcisLoadIT {
             millis = (System.nanoTime() - start) / 1_000_000;
             System.out.println("EPCIS: capture " + run + " of 10,000 events final after " + millis + " ms");
         }
-        ReferenceWork.atMost("the last capture", (double) millis, 150);
+        ReferenceWork.atMost("the last capture", (double) millis, 100);
     }
 
     /** 9,800 items are commissioned one by one, packed into 100 cases and shipped. */
