@@ -32,15 +32,26 @@ function unbracketed(text) {
   return serials.length ? serials : others.flatMap(behindLostSeparator);
 }
 
+/** The serials of an ISO/IEC 15434 message: format 05 has GS1's elements, format 06 data identifiers. */
+function enveloped(text) {
+  let format = '';
+  return text.slice(3).split('|').flatMap(field => {
+    if (/^\d\d$/.test(field)) format = field;
+    if (format === '05') return unbracketed(field);
+    return format === '06' && field.startsWith('S') ? [field.slice(1)] : [];
+  });
+}
+
 /** The code in its canonical form; a text without one gives something that is no code. */
 export function codeIn(seen) {
   const text = seen.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/[\p{Pd}\u2212]/gu, '-').trim()
-    .replace(/[<{[](?:GS|FNC1)[>}\]]|[\x1d\u241d~^]/gi, '|')
+    .replace(/[<{[](?:GS|RS|EOT|FNC1)[>}\]]|[\x1d\x1e\x04\u241d\u241e\u2404~^]/gi, '|')
     .replace(/^[\x00-\x20'"‘“„<]*(?:\][A-Za-z][0-9A-Za-z])?|[\x00-\x20'"’”“>.,;。]{1,8}$/g, '');
   const link = text.split(/[?#]/)[0].match(ITEM_LINK);
   if (link) return tidy(link[1]);
   const tight = text.replace(/^[\p{L} ./]{1,24}:(?!\/)/u, '').replace(/[\s-]/g, '');
   const serials = tight.startsWith('(') ? [...tight.matchAll(/\(21\)([^(|]*)/g)].map(found => found[1])
+    : tight.startsWith('[)>') ? enveloped(tight)
     : tight.length > LENGTH + 1 ? unbracketed(tight) : [];
   return tidy(serials.length === 1 ? serials[0] : tight);
 }

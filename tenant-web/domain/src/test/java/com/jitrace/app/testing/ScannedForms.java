@@ -32,6 +32,8 @@ public final class ScannedForms {
                                         .mapToObj(c -> Character.toString(c + 0xFEE0))
                                         .collect(Collectors.joining()))
                         .replace("{GS}", "\035")
+                        .replace("{RS}", "\036")
+                        .replace("{EOT}", "\004")
                         .replace("{CR}", "\r")
                         .replace("{NBSP}", "\u00A0")
                         .replace("{ZWSP}", "\u200B"))

@@ -1,14 +1,17 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.text.Spelling;
-import java.util.ArrayList;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a scanned, pasted or typed text names (docs/integrate/inputs.md). No part is checked here, and a missing one is "". The gate's page has the same
@@ -17,8 +20,13 @@ import java.util.regex.Pattern;
  * @param gtin 14 digits
  * @param serial without blanks and dashes; the whole text if that has no parts
  * @param sscc 18 digits
+ * @param lot as it is written
+ * @param expires like "2038-07-31", as are the other two days; a misprinted one is no day of the calendar
  */
-public record LabelText(String gtin, String serial, String sscc) {
+public record LabelText(
+        String gtin, String serial, String sscc, String lot, String made, String expires, String bestBefore) {
+
+    private static final LabelText NOTHING = new LabelText("", "", "", "", "", "", "");
     private static final int CHARACTERS_MAX = 2_000;
     private static final int GTIN_DIGITS = 14;
 
@@ -26,17 +34,17 @@ public record LabelText(String gtin, String serial, String sscc) {
     private static final Pattern WRAPPING =
             Pattern.compile("^[\\x00-\\x20'\"‘“„<]*+(?:][A-Za-z][0-9A-Za-z])?|[\\x00-\\x20'\"’”“>.,;。]{1,8}$");
 
-    private static final Pattern SEPARATOR = Pattern.compile("(?i)[<{\\[](?:GS|FNC1)[>}\\]]|[\\x1d␝|~^]");
+    private static final Pattern SEPARATOR =
+            Pattern.compile("(?i)[<{\\[](?:GS|RS|EOT|FNC1)[>}\\]]|[\\x1d\\x1e\\x04␝␞␄|~^]");
     private static final Pattern CAPTION = Pattern.compile("^[\\p{L} ./]{1,24}:(?!/)");
     private static final Pattern GAPS = Pattern.compile("[\\s-]+");
     private static final Pattern ITEM_LINK =
-            Pattern.compile("(?i)/(?:01/([0-9]{8,14})(?:/(?:22|10)/[^/]+){0,2}/21|c(?!/.*/21/))/([^/]+)");
-    private static final Pattern UNIT_LINK = Pattern.compile("/00/([0-9]{18})(?:/|$)");
-    private static final Pattern BRACKETED = Pattern.compile("\\(([0-9]{2,4})\\)([^(|]*)");
-
-    /** The elements that need no separator (GS1 General Specifications, figure 7.8.5-2). */
-    private static final Pattern PREDEFINED =
-            Pattern.compile("00[0-9]{18}|0[123][0-9]{14}|1[1-9][0-9]{6}|20[0-9]{2}|3[1-6][0-9]{8}|41[0-9]{14}");
+            Pattern.compile("(?i)/(?:01/([0-9]{8,14})(?:/22/[^/]+|/10/([^/]+)){0,2}/21|c(?!/.*/21/))/([^/|]+)");
+    private static final Pattern UNIT_LINK = Pattern.compile("/00/([0-9]{18})(?:[/|]|$)");
+    private static final Pattern BETWEEN_LABELS = Pattern.compile("(?i)[\\s\\p{Z},;，；]+|(?=https?://)");
+    private static final Pattern CODE_FORM = Pattern.compile("[0-9A-Za-z]{" + Code.LENGTH + "}");
+    private static final Pattern GTIN = Pattern.compile("[0-9]{8,14}");
+    private static final Pattern DATE = Pattern.compile("([0-9]{2})?([0-9]{2})([0-9]{2})([0-9]{2})");
 
     private static final Pattern SSCC = Pattern.compile("(?:00)?([0-9]{18})");
 
@@ -53,98 +61,109 @@ public record LabelText(String gtin, String serial, String sscc) {
             "=!\"§$%&/()YZyz",
             "0123456789ZYzy");
 
+    /** A text with several labels names nothing, so that none of them is dropped unseen. */
     public static LabelText of(String seen) {
-        if (seen.length() > CHARACTERS_MAX) {
-            return new LabelText("", "", "");
+        return seen.length() > CHARACTERS_MAX || hasSeveral(seen) ? NOTHING : ofOne(seen);
+    }
+
+    /** Whether the text has the labels of several items or units. */
+    public static boolean hasSeveral(String seen) {
+        String[] words = BETWEEN_LABELS.split(seen.substring(0, Math.min(seen.length(), CHARACTERS_MAX)), -1);
+        if (words.length == 1) {
+            return false;
+        }
+        List<LabelText> labels = Stream.of(words).map(LabelText::ofOne).toList();
+        long units = labels.stream()
+                .map(LabelText::sscc)
+                .filter(sscc -> !sscc.isEmpty())
+                .distinct()
+                .count();
+        long items = labels.stream()
+                .filter(label ->
+                        label.sscc.isEmpty() && CODE_FORM.matcher(label.serial).matches())
+                .map(LabelText::serial)
+                .distinct()
+                .count();
+        // one element string can name a unit and the item in it
+        return (seen.contains("/") ? items + units : Math.max(items, units)) > 1;
+    }
+
+    private static LabelText ofOne(String seen) {
+        if (seen.length() == Code.LENGTH
+                && !seen.startsWith("00")
+                && CODE_FORM.matcher(seen).matches()) {
+            return ofElements(Map.of(LabelElements.SERIAL, seen));
         }
         String text = WRAPPING.matcher(SEPARATOR.matcher(Spelling.plain(seen)).replaceAll("|"))
                 .replaceAll("");
+        return ofLink(text).orElseGet(() -> ofString(CAPTION.matcher(text).replaceFirst("")));
+    }
+
+    private static Optional<LabelText> ofLink(String text) {
         String path = text.split("[?#]", 2)[0];
         Matcher item = ITEM_LINK.matcher(path);
-        if (item.find()) {
-            return of(Map.of(
-                    "01",
-                    Objects.requireNonNullElse(item.group(1), ""),
-                    "21",
-                    GAPS.matcher(item.group(2).replace("%20", "")).replaceAll("")));
+        if (!item.find()) {
+            return UNIT_LINK
+                    .matcher(path)
+                    .results()
+                    .findFirst()
+                    .map(unit -> ofElements(Map.of(LabelElements.SSCC, unit.group(1))));
         }
-        Matcher unit = UNIT_LINK.matcher(path);
-        if (unit.find()) {
-            return new LabelText("", "", unit.group(1));
-        }
-        String tight = GAPS.matcher(CAPTION.matcher(text).replaceFirst("")).replaceAll("");
-        Map<String, String> elements = tight.startsWith("(")
-                ? bracketed(tight)
-                : tight.length() > Code.LENGTH + 1 ? unbracketed(tight) : Map.of();
-        if (elements.containsKey("21") || elements.containsKey("00")) {
-            return of(elements);
+        Map<String, String> elements = new HashMap<>(LabelElements.ofQuery(text));
+        elements.put(LabelElements.GTIN, Objects.requireNonNullElse(item.group(1), ""));
+        Optional.ofNullable(item.group(2))
+                .ifPresent(lot -> elements.put(LabelElements.LOT, LabelElements.decoded(lot)));
+        elements.put(
+                LabelElements.SERIAL,
+                GAPS.matcher(item.group(3).replace("%20", "")).replaceAll(""));
+        return Optional.of(ofElements(elements));
+    }
+
+    private static LabelText ofString(String text) {
+        String tight = GAPS.matcher(text).replaceAll("");
+        Map<String, String> elements = new HashMap<>(LabelElements.of(tight));
+        if (elements.containsKey(LabelElements.SERIAL) || elements.containsKey(LabelElements.SSCC)) {
+            // blanks and dashes only group the other elements, but belong to a lot
+            elements.computeIfPresent(
+                    LabelElements.LOT,
+                    (identifier, lot) -> Stream.of(text.strip(), text.replaceAll("\\s", ""))
+                            .map(loose -> LabelElements.of(loose)
+                                    .getOrDefault(identifier, "")
+                                    .strip())
+                            .filter(written ->
+                                    GAPS.matcher(written).replaceAll("").equals(lot))
+                            .findFirst()
+                            .orElse(lot));
+            return ofElements(elements);
         }
         String bare = tight.replace("|", "");
         Matcher sscc = SSCC.matcher(bare);
-        return new LabelText("", bare, sscc.matches() ? sscc.group(1) : "");
+        return ofElements(Map.of(LabelElements.SERIAL, bare, LabelElements.SSCC, sscc.matches() ? sscc.group(1) : ""));
     }
 
-    private static LabelText of(Map<String, String> elements) {
-        String gtin = elements.getOrDefault("01", "");
-        String sscc = elements.getOrDefault("00", "");
+    private static LabelText ofElements(Map<String, String> elements) {
+        String gtin = elements.getOrDefault(LabelElements.GTIN, "");
+        Matcher sscc = SSCC.matcher(elements.getOrDefault(LabelElements.SSCC, ""));
         return new LabelText(
-                gtin.matches("[0-9]{8,14}") ? "0".repeat(GTIN_DIGITS - gtin.length()) + gtin : "",
-                elements.getOrDefault("21", ""),
-                sscc.matches("[0-9]{18}") ? sscc : "");
+                GTIN.matcher(gtin).matches() ? "0".repeat(GTIN_DIGITS - gtin.length()) + gtin : "",
+                elements.getOrDefault(LabelElements.SERIAL, ""),
+                sscc.matches() ? sscc.group(1) : "",
+                elements.getOrDefault(LabelElements.LOT, ""),
+                day(elements.getOrDefault(LabelElements.MADE, ""), month -> month.atDay(1)),
+                day(elements.getOrDefault(LabelElements.EXPIRES, ""), YearMonth::atEndOfMonth),
+                day(elements.getOrDefault(LabelElements.BEST_BEFORE, ""), YearMonth::atEndOfMonth));
     }
 
-    /** Empty when an identifier appears twice: these are two labels. */
-    private static Map<String, String> bracketed(String text) {
-        Map<String, String> elements = new HashMap<>();
-        for (Matcher element = BRACKETED.matcher(text); element.find(); ) {
-            if (elements.put(element.group(1), element.group(2)) != null) {
-                return Map.of();
-            }
+    /** @param ofMonth what the day 00 means */
+    private static String day(String digits, Function<YearMonth, LocalDate> ofMonth) {
+        Matcher date = DATE.matcher(digits);
+        if (!date.matches()) {
+            return digits;
         }
-        return elements;
-    }
-
-    private static Map<String, String> unbracketed(String text) {
-        Map<String, String> elements = new HashMap<>();
-        List<String> others = new ArrayList<>();
-        for (String piece : text.split("\\|")) {
-            String rest = piece;
-            while (!rest.isEmpty()) {
-                Matcher predefined = PREDEFINED.matcher(rest);
-                int end = predefined.lookingAt()
-                        ? predefined.end()
-                        : rest.startsWith("21") ? Math.min(rest.length(), 2 + Code.LENGTH) : 0;
-                if (end == 0) {
-                    others.add(rest);
-                    break;
-                }
-                if (rest.matches("(00|01|21).*")
-                        && elements.put(rest.substring(0, 2), rest.substring(2, end)) != null) {
-                    return Map.of();
-                }
-                rest = rest.substring(end);
-            }
-        }
-        if (!elements.containsKey("01") && !elements.containsKey("00") && !others.isEmpty()) {
-            return Map.of();
-        }
-        if (elements.containsKey("01")) {
-            others.forEach(rest -> behindLostSeparator(rest).ifPresent(code -> elements.putIfAbsent("21", code)));
-        }
-        return elements;
-    }
-
-    /** Text fields drop the separator behind a lot. The serial is then the last "21" that a well-formed code follows. */
-    private static Optional<String> behindLostSeparator(String rest) {
-        for (int at = rest.lastIndexOf("21", rest.length() - Code.LENGTH - 2);
-                at > 0;
-                at = rest.lastIndexOf("21", at - 1)) {
-            String serial = rest.substring(at + 2, at + 2 + Code.LENGTH);
-            if (Code.read(serial).isPresent()) {
-                return Optional.of(serial);
-            }
-        }
-        return Optional.empty();
+        String month = Objects.requireNonNullElse(date.group(1), "20") + date.group(2) + "-" + date.group(3);
+        return date.group(4).equals("00") && date.group(3).matches("0[1-9]|1[0-2]")
+                ? ofMonth.apply(YearMonth.parse(month)).toString()
+                : month + "-" + date.group(4);
     }
 
     /** The item's code in a text of any form; empty when there is none or it has a typing error. */

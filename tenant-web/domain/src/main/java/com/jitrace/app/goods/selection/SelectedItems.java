@@ -98,6 +98,9 @@ public final class SelectedItems {
     }
 
     private String mistyped(String text, OrganisationId self, VisibleCodes visibleCodes) {
+        if (LabelText.hasSeveral(text)) {
+            return "capture.several-labels";
+        }
         boolean keyboard = refusals.size() < KEYBOARD_HINTS_MAX
                 && !visibleCodes.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
         return keyboard ? "capture.keyboard" : "capture.mistyped";

@@ -48,7 +48,45 @@ class LabelTextTest {
 
     @Test
     void aLabelKeepsItsGtinAndItsTypingErrorForTheVerdict() {
-        assertThat(LabelText.of("(01)" + GTIN + " (21)ABC")).isEqualTo(new LabelText(GTIN, "ABC", ""));
+        assertThat(LabelText.of("(01)" + GTIN + " (21)ABC")).isEqualTo(new LabelText(GTIN, "ABC", "", "", "", "", ""));
+    }
+
+    @Test
+    void lotAndExpiryAreKeptInEachForm() {
+        String code = Code.withCheck("7F3KQ00000000000001").value();
+        for (String form : List.of(
+                "(01){G}(17)380700(10)b-18/2(21){C}",
+                "(01) {G} (10) b-18/2 (17) 380731 (21) {C}",
+                "]d201{G}1738073110b-18/2\03521{C}",
+                "01{G}1738073110b-18/221{C}",
+                "01{G}10b-18/221{C}17380731",
+                "01{G}21{C}10b-18/217380731",
+                "https://id.example/01/{G}/10/b-18%2F2/21/{C}?x=1&17=380700#top",
+                "[)>\03605\03501{G}\03510b-18/2\03517380731\03521{C}\036\004",
+                "[)>\03606\0358P{G}\0351Tb-18/2\035D380700\035S{C}\036\004",
+                "[)><RS>06<GS>8P{G}<GS>S{C}<GS>14D20380731<GS>1Tb-18/2<RS><EOT>")) {
+            assertThat(LabelText.of(form.replace("{G}", GTIN).replace("{C}", code)))
+                    .as(form)
+                    .isEqualTo(new LabelText(GTIN, code, "", "b-18/2", "", "2038-07-31", ""));
+        }
+        assertThat(LabelText.of("(11)260200(15)281300(21)" + code))
+                .isEqualTo(new LabelText("", code, "", "", "2026-02-01", "", "2028-13-00"));
+    }
+
+    @Test
+    void twoLabelsInOneTextAreNotTakenForTheFirst() {
+        String one = Code.withCheck("7F3KQ00000000000001").value();
+        String other = Code.withCheck("7F3KQ00000000000002").value();
+        for (String form : List.of(
+                "https://id.example/01/{G}/10/L1/21/{C}?17=390131", "https://id.example/c/{C}/", "01{G}21{C}10L1")) {
+            String label = form.replace("{G}", GTIN);
+            for (String gap : List.of("\n", " ", ";", "|", "")) {
+                String both = label.replace("{C}", one) + gap + label.replace("{C}", other);
+                assertThat(LabelText.code(both)).as(both).isEmpty();
+            }
+            assertThat(LabelText.hasSeveral(label.replace("{C}", one) + ", " + other))
+                    .isTrue();
+        }
     }
 
     @Test

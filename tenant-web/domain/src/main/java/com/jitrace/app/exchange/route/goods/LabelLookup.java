@@ -57,7 +57,9 @@ public class LabelLookup {
 
     /** Whether it is a label of this platform, perhaps with a character too few or too many, rather than an ordinary lot number. */
     public static boolean isMeant(String text) {
-        return Sscc.isMeant(text) || LabelText.of(text).serial().matches("[0-9A-Za-z]{19,21}");
+        return Sscc.isMeant(text)
+                || LabelText.hasSeveral(text)
+                || LabelText.of(text).serial().matches("[0-9A-Za-z]{19,21}");
     }
 
     public FoundLabels find(List<String> texts) {
