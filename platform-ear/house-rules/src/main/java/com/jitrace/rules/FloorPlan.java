@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The allowed dependencies between the packages of a module, as listed in its {@code floor-plan.txt}. The plan and its messages call a package a
@@ -24,6 +25,7 @@ import java.util.TreeSet;
  *
  * <pre>
  * root com.jitrace.chain            the package that contains all others; their names are relative to it
+ * layer entry merkle                families of packages (the first parts of their names) that use no family of a later layer
  * entry ->                          a package that uses no other one
  * signing -> entry merkle           a package and those that it uses; a dependency that the code does not have is an error
  * ban entry merkle : jakarta. java.net.      prefixes of classes that these packages must not use; * = every package
@@ -36,6 +38,7 @@ public final class FloorPlan {
     private final String root;
     private final Map<String, Set<String>> doors = new LinkedHashMap<>();
     private final List<Ban> bans = new ArrayList<>();
+    private final List<Set<String>> layers = new ArrayList<>();
 
     private record Ban(Set<String> rooms, List<String> prefixes) {}
 
@@ -70,6 +73,10 @@ public final class FloorPlan {
     }
 
     private void add(String line) {
+        if (line.startsWith("layer ")) {
+            layers.add(words(line.substring(6)));
+            return;
+        }
         if (line.startsWith("ban ")) {
             String[] halves = line.substring(4).split(":", 2);
             if (halves.length != 2) {
@@ -80,7 +87,7 @@ public final class FloorPlan {
         }
         String[] halves = line.split("->", 2);
         if (halves.length != 2) {
-            throw new IllegalArgumentException("neither root, room nor ban: " + line);
+            throw new IllegalArgumentException("neither root, layer, room nor ban: " + line);
         }
         if (doors.put(halves[0].trim(), words(halves[1])) != null) {
             throw new IllegalArgumentException("room named twice: " + line);
@@ -114,6 +121,9 @@ public final class FloorPlan {
         compare(used, found);
         used.keySet().forEach(room -> sign(room, sources, found));
         cycles(used, found);
+        if (!layers.isEmpty()) {
+            used.forEach((room, entered) -> checkLayer(room, entered, found));
+        }
         return found;
     }
 
@@ -181,6 +191,26 @@ public final class FloorPlan {
                     .filter(room -> !room.equals("*") && !doors.containsKey(room))
                     .forEach(room -> found.add("a ban names room " + room + ", which is not on the floor plan"));
         }
+    }
+
+    private void checkLayer(String room, Set<String> entered, List<String> found) {
+        int own = layerOf(room);
+        if (own < 0) {
+            found.add("room " + room + " is in no layer");
+            return;
+        }
+        entered.stream()
+                .filter(other -> layerOf(other) > own)
+                .forEach(other -> found.add("room " + room + " enters " + other + ", which is in a later layer"));
+    }
+
+    /** From 0; -1 if no layer has the room's family. */
+    private int layerOf(String room) {
+        String family = room.split("\\.", 2)[0];
+        return IntStream.range(0, layers.size())
+                .filter(i -> layers.get(i).contains(family))
+                .findFirst()
+                .orElse(-1);
     }
 
     private void sign(String room, Path sources, List<String> found) {

@@ -2,6 +2,7 @@ package com.jitrace.rules;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Limits what the container injects into one bean, by constructor, field or method, also in its superclasses. */
 public final class InjectedDependencies {
@@ -20,6 +22,13 @@ public final class InjectedDependencies {
             "jakarta.annotation.Resource",
             "jakarta.persistence.PersistenceUnit",
             "jakarta.persistence.PersistenceContext");
+
+    /** Clock, ids and database access say nothing about how many jobs a bean has. */
+    private static final Set<String> NOT_COUNTED = Set.of(
+            "java.time.Clock",
+            "com.jitrace.app.organisation.tenancy.Ids",
+            "com.jitrace.app.organisation.tenancy.Databases",
+            "com.jitrace.app.organisation.unitofwork.UnitOfWork");
 
     private InjectedDependencies() {}
 
@@ -37,13 +46,18 @@ public final class InjectedDependencies {
     }
 
     private static int count(JavaClass bean) {
-        return bean.getAllMembers().stream()
+        return (int) bean.getAllMembers().stream()
                 .filter(InjectedDependencies::isInjected)
                 .filter(member -> member.getOwner().equals(bean) || !isConstructor(member))
-                .mapToInt(member -> member instanceof JavaCodeUnit code
-                        ? code.getRawParameterTypes().size()
-                        : 1)
-                .sum();
+                .flatMap(InjectedDependencies::injectedTypes)
+                .filter(type -> !NOT_COUNTED.contains(type.getName()))
+                .count();
+    }
+
+    private static Stream<JavaClass> injectedTypes(JavaMember member) {
+        return member instanceof JavaCodeUnit code
+                ? code.getRawParameterTypes().stream()
+                : Stream.of(((JavaField) member).getRawType());
     }
 
     private static boolean isInjected(JavaMember member) {

@@ -50,6 +50,19 @@ class FloorPlanTest {
     }
 
     @Test
+    void aDoorToALaterLayerIsNamedAlthoughItIsOnThePlan() throws IOException {
+        assertThat(differences("root p\nlayer a\nlayer b\na ->\nb -> a", clean()))
+                .isEmpty();
+        assertThat(differences("root p\nlayer b\nlayer a\na ->\nb -> a", clean()))
+                .containsExactly("room b enters a, which is in a later layer");
+    }
+
+    @Test
+    void aRoomWithoutALayerIsNamed() throws IOException {
+        assertThat(differences("root p\nlayer a\na ->\nb -> a", clean())).containsExactly("room b is in no layer");
+    }
+
+    @Test
     void aCycleIsNamed() throws IOException {
         var files = new java.util.HashMap<>(clean());
         files.put("p/a/A.java", "package p.a; public class A { p.b.B b; }");

@@ -17,7 +17,7 @@ class InjectedDependenciesTest {
             package p;
             import jakarta.inject.Inject;
             class Base { @Inject String inherited; Base() {} @Inject Base(int notCalled) {} }
-            class Five { String notInjected; @Inject Five(int a, int b, int c, int d, int e) {} }
+            class Five { String notInjected; @Inject Five(int a, int b, int c, int d, int e, java.time.Clock notCounted) {} }
             class Seven extends Base {
                 @Inject String field;
                 @jakarta.ejb.EJB String bean;

@@ -1,6 +1,5 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
 import com.jitrace.app.exchange.route.RouteFolders;
 import com.jitrace.app.extension.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
@@ -19,6 +18,7 @@ import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.SignOnSettings;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.chain.gateway.ChainGateway;

@@ -1,7 +1,7 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundPolicy;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundPolicy;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundPolicy;
 import com.jitrace.app.exchange.route.RouteFolders;
 import com.jitrace.app.extension.PluginReport;
 import com.jitrace.app.goods.code.BaseUrl;
@@ -21,6 +19,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.start.demo.DemoPlace;
 import com.jitrace.app.sync.chainstatus.ChainRules;

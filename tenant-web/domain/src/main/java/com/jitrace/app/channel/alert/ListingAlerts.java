@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.exchange.push.PushOutcome;
-import com.jitrace.app.exchange.push.PushSender;
+import com.jitrace.app.consumer.push.PushOutcome;
+import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.background.BackgroundWorker;
+import com.jitrace.app.organisation.background.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.exchange.push.PushAddress;
-import com.jitrace.app.exchange.push.PushMessage;
+import com.jitrace.app.consumer.push.PushAddress;
+import com.jitrace.app.consumer.push.PushMessage;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.Recipient;

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.route;
 
+import com.jitrace.app.organisation.background.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.exchange.outbound.OutboundFailure;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;

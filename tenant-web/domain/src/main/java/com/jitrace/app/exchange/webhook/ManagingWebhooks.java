@@ -1,6 +1,5 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.outbound.OutboundGuard;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;

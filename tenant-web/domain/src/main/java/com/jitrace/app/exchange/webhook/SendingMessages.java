@@ -1,13 +1,13 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.exchange.outbound.OutboundAnswer;
-import com.jitrace.app.exchange.outbound.OutboundFailure;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundRequest;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.exchange.outbound.OutboundRequest;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.outbound.OutboundRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.URI;

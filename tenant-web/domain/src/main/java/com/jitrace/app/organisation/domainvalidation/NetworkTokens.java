@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.domainvalidation;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundGuard;
 import java.util.Optional;
 
 /** Looks for the token in the DNS, then at the domain's web server. */

@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.domainvalidation;
 
-import com.jitrace.app.exchange.outbound.OutboundAnswer;
-import com.jitrace.app.exchange.outbound.OutboundFailure;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundRequest;
+import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundRequest;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.event;
 
-import com.jitrace.app.organisation.tenancy.OrganisationQueue;
+import com.jitrace.app.organisation.background.OrganisationQueue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;

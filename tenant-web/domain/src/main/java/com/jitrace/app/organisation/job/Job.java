@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Lease;
+import com.jitrace.app.organisation.background.Lease;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.AttributeOverride;

@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.mail;
 
-import com.jitrace.app.exchange.outbound.OutboundAnswer;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundPolicy;
-import com.jitrace.app.exchange.outbound.OutboundRequest;
+import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundPolicy;
+import com.jitrace.app.outbound.OutboundRequest;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
 import com.nimbusds.oauth2.sdk.ClientCredentialsGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;

@@ -2,12 +2,12 @@ package com.jitrace.app.organisation.signon;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.exchange.outbound.OutboundAnswer;
-import com.jitrace.app.exchange.outbound.OutboundFailure;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundPolicy;
-import com.jitrace.app.exchange.outbound.OutboundRequest;
 import com.jitrace.app.organisation.signon.ProviderFault.Reason;
+import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundPolicy;
+import com.jitrace.app.outbound.OutboundRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import java.io.IOException;

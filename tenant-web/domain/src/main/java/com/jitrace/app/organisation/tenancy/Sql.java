@@ -109,6 +109,24 @@ public final class Sql {
         });
     }
 
+    /**
+     * Each row as a record. A component takes the column of its name, so {@code createdAt} reads {@code created_at}; other columns are ignored.
+     * Components are texts, numbers, booleans, bytes, enums or an {@link OrganisationId}, and an {@link Optional} of one where NULL can occur.
+     */
+    public <R extends Record> List<R> list(Session session, Class<R> type) {
+        return list(session, new RecordRowReader<>(type));
+    }
+
+    /** The first row as a record, like {@link #list(Session, Class)}. */
+    public <R extends Record> Optional<R> first(Session session, Class<R> type) {
+        return first(session, new RecordRowReader<>(type));
+    }
+
+    /** The first row of a query that returns few. */
+    public <T> Optional<T> first(Session session, RowReader<T> reader) {
+        return list(session, reader).stream().findFirst();
+    }
+
     /** Reads rows that may be large one at a time, and returns what the reader made of the last one. The reader must not use the session. */
     public <T> Optional<T> stream(Session session, RowReader<T> reader) {
         return session.doReturningWork(connection -> {

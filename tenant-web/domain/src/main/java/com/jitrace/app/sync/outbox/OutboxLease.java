@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.tenancy.Lease;
+import com.jitrace.app.organisation.background.Lease;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;

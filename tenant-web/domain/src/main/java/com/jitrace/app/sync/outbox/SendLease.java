@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.Lease;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Lease;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.persistence.LockModeType;

@@ -1,8 +1,8 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
+import com.jitrace.app.organisation.background.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.OrganisationQueue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportFilter;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestTroubles;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
+import com.jitrace.app.consumer.push.TestPushService;
+import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.exchange.push.TestPushService;
-import com.jitrace.app.exchange.push.TestPushService.Device;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.supply.recall.Recalling;

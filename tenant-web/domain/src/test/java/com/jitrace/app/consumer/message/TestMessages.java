@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.TestOwner;
-import com.jitrace.app.exchange.push.PushIdentity;
-import com.jitrace.app.exchange.push.TestPushService;
-import com.jitrace.app.exchange.push.TestPushService.Device;
+import com.jitrace.app.consumer.push.PushIdentity;
+import com.jitrace.app.consumer.push.TestPushService;
+import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.mail.SendingMail;

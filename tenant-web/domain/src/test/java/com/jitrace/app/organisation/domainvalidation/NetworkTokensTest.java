@@ -2,8 +2,8 @@ package com.jitrace.app.organisation.domainvalidation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundPolicy;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.testing.TestReceiver;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;

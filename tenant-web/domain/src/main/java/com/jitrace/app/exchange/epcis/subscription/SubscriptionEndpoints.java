@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
 import com.jitrace.app.exchange.webhook.MessageQueue;
 import com.jitrace.app.exchange.webhook.NewMessage;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;

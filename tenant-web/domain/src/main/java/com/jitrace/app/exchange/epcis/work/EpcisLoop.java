@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.work;
 
 import com.jitrace.app.organisation.background.BackgroundWorker;
+import com.jitrace.app.organisation.background.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.OrganisationQueue;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;

@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.route.transport;
 
-import com.jitrace.app.exchange.outbound.OutboundFailure;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteFailure;
 import com.jitrace.app.exchange.route.RouteFolders;
 import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundGuard;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package com.jitrace.app.exchange.route.transport;
 
-import com.jitrace.app.exchange.outbound.OutboundAnswer;
-import com.jitrace.app.exchange.outbound.OutboundFailure;
-import com.jitrace.app.exchange.outbound.OutboundGuard;
-import com.jitrace.app.exchange.outbound.OutboundRequest;
 import com.jitrace.app.exchange.route.ConnectorCalls;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteFailure;
+import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundRequest;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.Conversation;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route.transport;
 
-import com.jitrace.app.exchange.outbound.OutboundGuard;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteFailure;
 import com.jitrace.app.exchange.route.SftpAddress;
+import com.jitrace.app.outbound.OutboundGuard;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

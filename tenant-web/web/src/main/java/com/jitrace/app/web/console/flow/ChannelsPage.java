@@ -9,7 +9,7 @@ import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.channel.flow.ReadingChannels;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Submissions;
 import jakarta.enterprise.context.RequestScoped;

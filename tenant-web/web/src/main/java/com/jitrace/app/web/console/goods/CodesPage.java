@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;

@@ -4,7 +4,7 @@ import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.insight.Phrases;

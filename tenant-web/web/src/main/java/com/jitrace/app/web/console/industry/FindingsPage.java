@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.insight.industry.ListingFindings;
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.insight.numbers.Figures;
 import com.jitrace.app.insight.numbers.SummingUp;
 import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;

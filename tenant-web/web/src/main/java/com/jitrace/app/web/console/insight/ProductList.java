@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingUnits;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.layout.Here;
 import jakarta.enterprise.context.RequestScoped;

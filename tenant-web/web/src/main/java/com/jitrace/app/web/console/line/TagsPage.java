@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.line;
 
 import com.jitrace.app.goods.nfc.TaggingItems;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;

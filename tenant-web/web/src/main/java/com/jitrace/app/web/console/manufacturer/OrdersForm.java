@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.purchasing.OrderingParts;
 import com.jitrace.app.supply.purchasing.PartOrder;

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;

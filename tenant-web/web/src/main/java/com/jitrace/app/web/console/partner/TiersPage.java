@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.ListingTiers;
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.passport;
 
-import com.jitrace.app.insight.stock.ListPage;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.StaffingSites;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;

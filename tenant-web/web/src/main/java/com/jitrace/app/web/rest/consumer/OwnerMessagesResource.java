@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.message.AnsweringOwnerMail;
-import com.jitrace.app.exchange.push.PushIdentity;
+import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;

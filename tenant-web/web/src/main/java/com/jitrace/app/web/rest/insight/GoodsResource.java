@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;
-import com.jitrace.app.insight.stock.ListPage;
 import com.jitrace.app.insight.stock.ListingGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;

@@ -1,4 +1,4 @@
-package com.jitrace.app.exchange.outbound;
+package com.jitrace.app.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

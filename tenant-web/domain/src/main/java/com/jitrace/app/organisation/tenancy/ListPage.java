@@ -1,6 +1,5 @@
-package com.jitrace.app.insight.stock;
+package com.jitrace.app.organisation.tenancy;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;

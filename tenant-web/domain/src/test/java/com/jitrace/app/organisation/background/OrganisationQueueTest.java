@@ -1,7 +1,8 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.organisation.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,6 @@
  * <p>message → <b>push</b> → outbound → push service
  */
 @NullMarked
-package com.jitrace.app.exchange.push;
+package com.jitrace.app.consumer.push;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.organisation.background;
 
+import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.persistence.Embeddable;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package com.jitrace.app.exchange.push;
+package com.jitrace.app.consumer.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;

@@ -4,6 +4,6 @@
  * <p>webhooks, routes, domain validation, sign-on → <b>outbound</b> → other servers
  */
 @NullMarked
-package com.jitrace.app.exchange.outbound;
+package com.jitrace.app.outbound;
 
 import org.jspecify.annotations.NullMarked;

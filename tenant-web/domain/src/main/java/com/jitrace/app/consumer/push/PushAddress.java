@@ -1,4 +1,4 @@
-package com.jitrace.app.exchange.push;
+package com.jitrace.app.consumer.push;
 
 import java.net.URI;
 import java.util.Locale;

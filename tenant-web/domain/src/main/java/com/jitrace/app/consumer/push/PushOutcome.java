@@ -1,6 +1,6 @@
-package com.jitrace.app.exchange.push;
+package com.jitrace.app.consumer.push;
 
-import com.jitrace.app.exchange.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundAnswer;
 
 /** What became of a push message. */
 public enum PushOutcome {

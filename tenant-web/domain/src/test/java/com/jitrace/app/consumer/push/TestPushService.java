@@ -1,4 +1,4 @@
-package com.jitrace.app.exchange.push;
+package com.jitrace.app.consumer.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package com.jitrace.app.exchange.outbound;
+package com.jitrace.app.outbound;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -1,6 +1,6 @@
-package com.jitrace.app.exchange.outbound;
+package com.jitrace.app.outbound;
 
-import com.jitrace.app.exchange.outbound.OutboundFailure.Reason;
+import com.jitrace.app.outbound.OutboundFailure.Reason;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;

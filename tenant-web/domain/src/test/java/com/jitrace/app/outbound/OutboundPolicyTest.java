@@ -1,8 +1,8 @@
-package com.jitrace.app.exchange.outbound;
+package com.jitrace.app.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.outbound.OutboundFailure.Reason;
+import com.jitrace.app.outbound.OutboundFailure.Reason;
 import com.jitrace.app.testing.TestReceiver;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package com.jitrace.app.exchange.outbound;
+package com.jitrace.app.outbound;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.organisation.background;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
