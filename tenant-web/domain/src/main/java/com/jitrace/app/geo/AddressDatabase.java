@@ -40,7 +40,7 @@ public final class AddressDatabase {
         }
     }
 
-    /** The ISO 3166-2 region; empty if the database knows none. A damaged entry costs the guess, never the consumer's answer. */
+    /** The ISO 3166-2 region, or only the country; empty if the database knows none. A damaged entry costs the guess, never the consumer's answer. */
     public Optional<String> region(InetAddress address) {
         if (address instanceof Inet6Address && reader.getMetadata().ipVersion() == 4) {
             return Optional.empty();
@@ -69,7 +69,12 @@ public final class AddressDatabase {
                 .flatMap(latitude -> number(entry, "longitude").map(longitude -> new Cities.Point(latitude, longitude)))
                 .filter(any -> exact);
         return new AddressPlace(
-                at(entry, "country", "iso_code").map(Object::toString).orElse(""), divisions, point);
+                at(entry, "country", "iso_code")
+                        .or(() -> at(entry, "country_code"))
+                        .map(Object::toString)
+                        .orElse(""),
+                divisions,
+                point);
     }
 
     private static Optional<Double> number(Map<?, ?> entry, String name) {

@@ -18,18 +18,20 @@ public record AddressPlace(String country, List<String> divisions, Optional<Citi
         divisions = List.copyOf(divisions);
     }
 
-    /** The ISO 3166-2 region; empty if no more than the country is known. */
+    /** The ISO 3166-2 region, or the country if no more is known. */
     public Optional<String> region() {
-        if (country.equals("HK") || country.equals("MO")) {
-            // they have no regions of their own, and ISO 3166-2 also lists them under China
-            return Optional.of("CN-" + country);
+        if (!Countries.asRegion(country).isEmpty()) {
+            return Optional.of(Countries.asRegion(country));
         }
         return divisions.stream()
                 .flatMap(division -> division(division.strip()).stream())
                 .findFirst()
                 .or(() -> point.flatMap(at -> Cities.nearest(at.latitude(), at.longitude()))
                         .map(Cities.City::region)
-                        .filter(this::isInCountry));
+                        .filter(this::isInCountry))
+                .or(() -> country.isEmpty()
+                        ? divisions.stream().filter(Countries::known).findFirst()
+                        : Optional.of(country).filter(Countries::known));
     }
 
     private Optional<String> division(String codeOrName) {
@@ -42,7 +44,7 @@ public record AddressPlace(String country, List<String> divisions, Optional<Citi
         }
         List<String> named =
                 Regions.named(codeOrName).stream().filter(this::isInCountry).toList();
-        return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
+        return Regions.outermost(named);
     }
 
     private boolean isInCountry(String region) {

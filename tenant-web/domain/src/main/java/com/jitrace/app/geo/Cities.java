@@ -31,7 +31,7 @@ public final class Cities {
      *
      * @param chinese its name in Chinese, or ""
      * @param country ISO 3166-1
-     * @param region ISO 3166-2, or "" when GeoNames' division has no match there
+     * @param region ISO 3166-2, or "" in a country without regions
      */
     public record City(String name, String chinese, String country, String region) {
         public String name(Language language) {
@@ -47,8 +47,11 @@ public final class Cities {
     /** A point in degrees. */
     public record Point(double latitude, double longitude) {}
 
-    /** @param names its names without accents and case; Chinese ones without the character for "city" */
-    private record Entry(City city, List<String> names, float latitude, float longitude) {
+    /**
+     * @param part the second level of ISO 3166-2, or ""
+     * @param names its names without accents and case; Chinese ones without the character for "city"
+     */
+    private record Entry(City city, String part, List<String> names, float latitude, float longitude) {
 
         boolean beginsWith(String wanted) {
             return names.stream().anyMatch(name -> name.startsWith(wanted));
@@ -98,7 +101,14 @@ public final class Cities {
 
     /** The region of a large city with this whole name, if it has ten times the inhabitants of each namesake in another region. */
     public static Optional<String> dominantRegion(String typed) {
-        List<Integer> found = Indexed.NAMES.find(typed);
+        return dominantRegion(typed, "*");
+    }
+
+    /** The same among the cities of an area. */
+    static Optional<String> dominantRegion(String typed, String area) {
+        List<Integer> found = Indexed.NAMES.find(typed).stream()
+                .filter(city -> Areas.contains(area, Loaded.ALL.get(city).city().country()))
+                .toList();
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -114,7 +124,25 @@ public final class Cities {
 
     /** Whether any city counts for this ISO 3166-2 region. */
     public static boolean existIn(String region) {
-        return Loaded.ALL.stream().anyMatch(entry -> entry.city().region().equals(region));
+        return Loaded.CENTRES.containsKey(region);
+    }
+
+    /** The regions of all cities with this whole name, those of the largest first. A country without regions stands for itself. */
+    static List<String> regionsOf(String typed) {
+        return all(typed)
+                .map(Entry::city)
+                .map(city -> city.region().isEmpty() ? city.country() : city.region())
+                .distinct()
+                .toList();
+    }
+
+    /** The part of this region in which the city lies, like the province of Milan in Lombardy. */
+    public static Optional<String> partOf(String region, String city) {
+        return all(city)
+                .filter(entry -> entry.city().region().equals(region))
+                .map(Entry::part)
+                .findFirst()
+                .filter(part -> !part.isEmpty());
     }
 
     private static Stream<Entry> all(String typed) {
@@ -136,7 +164,7 @@ public final class Cities {
 
     /** The average position of a region's cities; empty for a region without one. */
     public static Optional<Point> centre(String region) {
-        return Optional.ofNullable(Loaded.CENTRES.get(region));
+        return Optional.ofNullable(Loaded.CENTRES.get(Areas.mainRegion(region)));
     }
 
     /** For each region, the cells of a quarter of a degree in which it has cities: row·1440 + column, counted from the south-west, ascending. */
@@ -170,10 +198,11 @@ public final class Cities {
         List<Entry> all = new ArrayList<>();
         PackedLines.read("cities.csv.gz", parts -> {
             String country = parts[1].intern();
-            String region = parts[2].isEmpty() ? "" : (country + "-" + parts[2]).intern();
+            String region = parts[2].isEmpty() ? Countries.asRegion(country) : (country + "-" + parts[2]).intern();
             String[] chinese = parts[5].split("/", -1);
             all.add(new Entry(
                     new City(parts[0], chinese[0], country, region),
+                    parts[6].isEmpty() ? "" : (country + "-" + parts[6]).intern(),
                     names(parts[0], chinese),
                     Float.parseFloat(parts[3]),
                     Float.parseFloat(parts[4])));

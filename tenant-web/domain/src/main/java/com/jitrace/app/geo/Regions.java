@@ -26,7 +26,7 @@ public final class Regions {
     private static final int PROPOSALS_MAX = 12;
     private static final int NO_RANK = 3;
 
-    /** The columns of a region: its code, English name and Chinese name. */
+    /** The first columns of a region are its code, English name and Chinese name. Its parent follows. */
     private static final int NAMES_OF_REGION = 3;
 
     private static final Map<String, String[]> NAMES = load();
@@ -37,19 +37,20 @@ public final class Regions {
     private static final class Indexed {
         private static final Map<String, List<String>> USUAL = new HashMap<>();
         private static final Map<String, List<String>> FURTHER = new HashMap<>();
-        private static final Map<String, List<String>> COUNTRIES = new HashMap<>();
 
         static {
             NAMES.forEach((code, names) -> {
                 Arrays.stream(names).limit(NAMES_OF_REGION).forEach(name -> add(USUAL, name, code));
                 for (Language language : Language.values()) {
                     add(USUAL, name(code, language), code);
-                    add(COUNTRIES, countryName(code.substring(0, 2), language), code.substring(0, 2));
                 }
             });
             PackedLines.read(
                     "region-names.csv.gz",
-                    names -> Arrays.stream(names).skip(1).forEach(name -> add(FURTHER, name, names[0].intern())));
+                    names -> Arrays.stream(names)
+                            .skip(1)
+                            .filter(name -> known(names[0]))
+                            .forEach(name -> add(FURTHER, name, names[0].intern())));
         }
 
         private static void add(Map<String, List<String>> codes, String name, String code) {
@@ -113,20 +114,6 @@ public final class Regions {
                 .orElse(List.of());
     }
 
-    /** The country (ISO 3166-1) with this name in any language. */
-    public static Optional<String> countryNamed(String typed) {
-        return Indexed.COUNTRIES.getOrDefault(Spelling.fold(typed), List.of()).stream()
-                .findFirst();
-    }
-
-    /** The country (ISO 3166-1) that a user typed, by its code or its name. */
-    public static Optional<String> readCountry(String typed) {
-        String code = typed.strip().toUpperCase(Locale.ROOT);
-        return NAMES.keySet().stream().anyMatch(region -> region.startsWith(code + "-"))
-                ? Optional.of(code)
-                : countryNamed(typed);
-    }
-
     /** The region code in upper case, if the text has the form of one. */
     public static Optional<String> code(String text) {
         String code = text.trim().toUpperCase(Locale.ROOT);
@@ -147,7 +134,7 @@ public final class Regions {
         List<String> named = named(typed).stream()
                 .filter(one -> !Spelling.fold(one).equals(Spelling.fold(typed)))
                 .toList();
-        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+        return outermost(named);
     }
 
     /** Suggestions for an incomplete text: regions whose name, code or country begins with it, matching names first; at most twelve. */
@@ -173,6 +160,24 @@ public final class Regions {
             return 1;
         }
         return Spelling.fold(countryName(code.substring(0, 2), language)).startsWith(wanted) ? 2 : NO_RANK;
+    }
+
+    /** The regions that have this name in English or Chinese. */
+    static List<String> usuallyNamed(String typed) {
+        return Indexed.USUAL.getOrDefault(Spelling.fold(typed), List.of());
+    }
+
+    /** The region around this one, or "". */
+    static String parent(String code) {
+        String[] columns = NAMES.get(code);
+        return columns == null ? "" : columns[NAMES_OF_REGION];
+    }
+
+    /** The only one of these regions, or the one that contains all others, like the Community of Madrid with its province. */
+    static Optional<String> outermost(List<String> regions) {
+        return regions.stream()
+                .filter(outer -> regions.stream().allMatch(inner -> Areas.contains(outer, inner)))
+                .findFirst();
     }
 
     /** Whether the table has this ISO 3166-2 code. */
@@ -203,7 +208,7 @@ public final class Regions {
     /** "Shanghai, China"; an unknown code is returned unchanged. */
     public static String name(String code, Language language) {
         if (!NAMES.containsKey(code)) {
-            return code.matches("[A-Z]{2}") ? countryName(code, language) : code;
+            return Areas.fromChain(code).matches("[A-Z]{2}") ? countryName(Areas.country(code), language) : code;
         }
         String region = regionName(code, language);
         String country = countryName(code.substring(0, 2), language);
@@ -212,7 +217,7 @@ public final class Regions {
 
     /** "Shanghai", without its country; an unknown code is returned unchanged. */
     public static String shortName(String code, Language language) {
-        return NAMES.containsKey(code) ? regionName(code, language) : code;
+        return NAMES.containsKey(code) ? regionName(code, language) : name(code, language);
     }
 
     /** "Lyon, Auvergne-Rhône-Alpes, France"; the name of a city that is its own region appears once. Both arguments can be "". */
@@ -249,7 +254,7 @@ public final class Regions {
                 Objects.requireNonNull(Regions.class.getResourceAsStream("regions.csv")), StandardCharsets.UTF_8))) {
             return file.lines()
                     .skip(1)
-                    .map(line -> line.split(";"))
+                    .map(line -> line.split(";", -1))
                     .collect(Collectors.toMap(parts -> parts[0], parts -> parts, (a, b) -> a, TreeMap::new));
         } catch (IOException e) {
             throw new UncheckedIOException("the regions cannot be read", e);

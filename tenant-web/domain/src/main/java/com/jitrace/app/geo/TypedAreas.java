@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  */
 public record TypedAreas(Set<String> codes, List<String> unread) {
     private static final Pattern CODE = Pattern.compile("\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?");
+    private static final int STATES_FROM_CODES = 3;
 
     public static TypedAreas read(String typed) {
         TypedAreas areas = new TypedAreas(new TreeSet<>(), new ArrayList<>());
@@ -25,6 +26,8 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
             // "Hamburg, Germany" is one region, and must not become the whole country
             if (part.contains(",") && (part.contains("·") || Regions.named(part).size() == 1)) {
                 areas.add(part.strip());
+            } else if (looksLikeStates(part)) {
+                areas.unread.add(part.strip());
             } else {
                 Stream.of(part.split(",", -1))
                         .map(String::strip)
@@ -38,17 +41,30 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
         return new TypedAreas(Set.copyOf(areas.codes), List.copyOf(areas.unread));
     }
 
+    /** "CA, AZ, CO" are the codes of three countries too, but hardly mean them. */
+    private static boolean looksLikeStates(String list) {
+        List<String> words = List.of(list.strip().toUpperCase(Locale.ROOT).split("[,\\s]+", -1));
+        return words.size() >= STATES_FROM_CODES && words.stream().allMatch(word -> Regions.known("US-" + word));
+    }
+
     private void add(String name) {
         List<String> words = List.of(name.toUpperCase(Locale.ROOT).split("\\s+", -1));
         if (words.stream().allMatch(CODE.asMatchPredicate())) {
-            codes.addAll(words);
+            for (String word : words) {
+                (word.length() == 2 ? Countries.read(word) : Optional.of(word))
+                        .ifPresentOrElse(codes::add, () -> unread.add(word));
+            }
             return;
         }
-        Optional<String> country = Regions.countryNamed(name);
+        Optional<String> country = Countries.named(name);
         Optional<String> region = Regions.read(name);
         // Georgia is a country and a region of another one
-        boolean both =
-                country.isPresent() && region.isPresent() && !region.get().startsWith(country.get());
-        country.or(() -> region).filter(code -> !both).ifPresentOrElse(codes::add, () -> unread.add(name));
+        boolean both = country.isPresent()
+                && region.filter(Regions.usuallyNamed(name)::contains).isPresent()
+                && !Areas.contains(country.get(), region.get());
+        country.map(code -> Countries.asRegion(code).isEmpty() ? code : Countries.asRegion(code))
+                .or(() -> region)
+                .filter(code -> !both)
+                .ifPresentOrElse(codes::add, () -> unread.add(name));
     }
 }

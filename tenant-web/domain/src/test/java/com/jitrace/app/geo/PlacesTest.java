@@ -61,8 +61,8 @@ class PlacesTest {
         assertThat(Regions.named(" hamburg")).containsExactly("DE-HH");
         assertThat(Regions.named("上海市")).containsExactly("CN-SH");
         assertThat(Regions.named("")).isEmpty();
-        assertThat(Regions.countryNamed("法国")).contains("FR");
-        assertThat(Regions.countryNamed("Atlantis")).isEmpty();
+        assertThat(Countries.named("法国")).contains("FR");
+        assertThat(Countries.named("Atlantis")).isEmpty();
     }
 
     @Test

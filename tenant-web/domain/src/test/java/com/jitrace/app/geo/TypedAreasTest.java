@@ -16,6 +16,9 @@ class TypedAreasTest {
                 "四川省、重庆，德国 | CN-CQ CN-SC DE",
                 "de-hh FR | DE-HH FR",
                 "Hamburg, Germany | DE-HH",
+                "UK | GB",
+                "Espagne, Deutschland, イタリア | DE ES IT",
+                "Madrid | ES-MD",
                 "* | *"
             })
     void placesAreReadByNameOrCode(String typed, String codes) {
@@ -25,7 +28,14 @@ class TypedAreasTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"Sichuan, Atlantis | Atlantis", "Georgia | Georgia", "*, DE | *"})
+            value = {
+                "Sichuan, Atlantis | Atlantis",
+                "Georgia | Georgia",
+                "Granada | Granada",
+                "*, DE | *",
+                "CA, AZ, CO | CA, AZ, CO",
+                "DE, NY | NY"
+            })
     void whatNamesNoPlaceOrSeveralIsNotGuessed(String typed, String unread) {
         assertThat(TypedAreas.read(typed).unread()).containsExactly(unread);
     }

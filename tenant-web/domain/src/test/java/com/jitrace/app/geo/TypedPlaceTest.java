@@ -34,12 +34,51 @@ class TypedPlaceTest {
         ",Moskva,",
         ",Straßburg,",
         ",Landsh,",
-        "China,,",
+        "China,,CN",
+        "France,,FR",
+        "Espagne,,ES",
+        "France,Chartres,FR-CVL",
+        ",Toulouse,FR-OCC",
+        ",Rostock,DE-MV",
+        "Madrid,,ES-MD",
+        "FL,Miami,US-FL",
+        ",'Paris, France',FR-IDF",
+        "'Miami, FL, US',,US-FL",
+        "West,Köln,",
+        "Süd,München,",
+        "West,,",
+        "Bayern,Köln,",
+        "朝阳,北京,",
+        "北京,朝阳,CN-BJ",
+        "FR-ZZZ · France,,FR",
+        "BY,,",
         "DE-XX,,",
         "NRW,,"
     })
     void aPlaceIsCertainOrAQuestion(@Nullable String region, @Nullable String city, @Nullable String code) {
         assertThat(new TypedPlace(Objects.toString(region, ""), Objects.toString(city, "")).certain())
+                .isEqualTo(Optional.ofNullable(code));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "West,Köln,Germany,DE-NW",
+        "Süd,München,Deutschland,DE-BY",
+        "FL,Miami,USA,US-FL",
+        ",Paris,France,FR-IDF",
+        ",,FR,FR",
+        ",London,UK,GB-ENG",
+        "Barcelona,Barcelona,ES,ES-B",
+        ",Oranjestad,Aruba,AW",
+        "BY,Köln,DE,",
+        ",Köln,France,",
+        "DE-HH,,France,",
+        ",Springfield,US,",
+        ",Lyon,Atlantis,"
+    })
+    void aCountrySettlesThePlaceOrContradictsIt(
+            @Nullable String region, @Nullable String city, String country, @Nullable String code) {
+        assertThat(new TypedPlace(Objects.toString(region, ""), Objects.toString(city, ""), country).certain())
                 .isEqualTo(Optional.ofNullable(code));
     }
 

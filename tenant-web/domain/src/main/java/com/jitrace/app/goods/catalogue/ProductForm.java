@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.spi.Problem;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public record ProductForm(
     }
 
     private static List<ProductData.Vendor> read(Vendor vendor) {
-        Optional<String> place = Regions.code(vendor.region()).or(() -> Regions.readCountry(vendor.region()));
+        Optional<String> place = Regions.code(vendor.region()).or(() -> Countries.read(vendor.region()));
         try {
             return List.of(new ProductData.Vendor(
                     vendor.name().strip(),

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.recording;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * The place of an event, as a user states it.
  *
- * @param region ISO 3166-2, like FR-ARA
+ * @param region ISO 3166-2, like FR-ARA; a country becomes its code on the chain, like FR-ZZZ
  * @param city name of the city, up to 80 characters, or ""; only its commitment reaches the chain
  */
 public record PlaceInput(String region, String city) {
@@ -16,9 +17,13 @@ public record PlaceInput(String region, String city) {
     private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
     private static final int CITY_CHARACTERS_MAX = 80;
 
+    public PlaceInput {
+        region = Areas.onChain(region);
+    }
+
     /** Reads a place; empty when the region is not in the form of ISO 3166-2 or the city is too long. */
     public static Optional<PlaceInput> read(String region, String city) {
-        String tidy = region.trim().toUpperCase(java.util.Locale.ROOT);
+        String tidy = Areas.onChain(region.trim().toUpperCase(java.util.Locale.ROOT));
         // a cell can have line breaks and tabs, and the city stands on the item's page for good
         String line = CONTROLS.matcher(city).replaceAll(" ").trim();
         return REGION.matcher(tidy).matches() && line.length() <= CITY_CHARACTERS_MAX

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.text.Language;
@@ -34,7 +35,7 @@ public final class ReaderPlaceForm {
             return Optional.empty();
         }
         if (found.isEmpty()) {
-            return Regions.countryNamed(typed()).map(asked::forCountry);
+            return Countries.named(typed()).map(asked::forCountry);
         }
         return new TypedPlace(typed(), "")
                 .certain()
@@ -50,7 +51,7 @@ public final class ReaderPlaceForm {
         return Cities.dominantRegion(typed())
                 .filter(region -> regions.isEmpty() || regions.contains(region))
                 .filter(region ->
-                        Regions.countryNamed(typed()).map(region::startsWith).orElse(true));
+                        Countries.named(typed()).map(region::startsWith).orElse(true));
     }
 
     /** Whether the form is open, because a place was or is being chosen. */

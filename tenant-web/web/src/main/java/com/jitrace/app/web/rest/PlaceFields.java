@@ -7,7 +7,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The fields with which a request names where something happened. */
 public interface PlaceFields {
-    @Schema(description = "An ISO 3166-2 code like DE-HH, or a name that only one region has")
+    @Schema(description = "An ISO 3166-2 code like DE-HH, a name that only one region has, or the name of a country")
     Optional<String> region();
 
     @Schema(description = "Up to 80 characters; used only with a region")

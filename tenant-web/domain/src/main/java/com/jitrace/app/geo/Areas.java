@@ -1,0 +1,65 @@
+package com.jitrace.app.geo;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How areas lie in each other. An area is a country ({@code ES}), one of its regions ({@code ES-CT}), a part of a region ({@code ES-B}), or
+ * {@code *} for everywhere.
+ */
+public final class Areas {
+    /** The chain takes only codes in the form of a region, so an entry that knows only its country has this ending, which ISO 3166-2 does not use. */
+    private static final String ANYWHERE = "-ZZZ";
+
+    private Areas() {}
+
+    /** The code as an entry of the chain has it: {@code FR} becomes {@code FR-ZZZ}. */
+    public static String onChain(String area) {
+        return Countries.known(area) ? area + ANYWHERE : area;
+    }
+
+    /** The reverse of {@link #onChain}. */
+    public static String fromChain(String code) {
+        return code.endsWith(ANYWHERE) ? country(code) : code;
+    }
+
+    /** The ISO 3166-1 code; "" and "*" stay as they are. */
+    public static String country(String area) {
+        return area.length() > 2 ? area.substring(0, 2) : area;
+    }
+
+    /** Whether it is a known country or region. */
+    public static boolean known(String area) {
+        return Regions.known(area) || Countries.known(fromChain(area));
+    }
+
+    /** The code itself and the regions around it, the smallest first. */
+    public static List<String> withParents(String region) {
+        return Stream.iterate(region, code -> !code.isEmpty(), Regions::parent).toList();
+    }
+
+    /** Whether all of the inner area lies in the outer one; "" lies nowhere. */
+    public static boolean contains(String outer, String inner) {
+        String area = fromChain(outer);
+        return !inner.isEmpty()
+                && (area.equals("*")
+                        || area.equals(country(inner))
+                        || withParents(fromChain(inner)).contains(area)
+                        || inner.equals(Countries.asRegion(area)));
+    }
+
+    /** Whether a place can be in both areas. */
+    public static boolean overlap(String one, String other) {
+        return contains(one, other) || contains(other, one);
+    }
+
+    public static boolean overlap(Collection<String> some, String other) {
+        return some.stream().anyMatch(one -> overlap(one, other));
+    }
+
+    /** The region under which the cities of this one are listed, like Catalonia for the province of Barcelona; else the area itself. */
+    public static String mainRegion(String area) {
+        return withParents(area).stream().filter(Cities::existIn).findFirst().orElse(area);
+    }
+}
