@@ -1,12 +1,14 @@
 package com.jitrace.app.extension;
 
 import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.WrittenDay;
 import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.text.WrittenTime;
+import com.jitrace.app.text.WrittenYesNo;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.ValueType;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,19 +32,21 @@ final class AttributeValues {
 
     private static Stream<String> meanings(PackDescription pack, ProductAttribute attribute, String typed) {
         if (attribute.type() instanceof ValueType.WholeNumber || attribute.type() instanceof ValueType.Decimal) {
-            return WrittenNumber.meanings(
+            return WrittenNumber.converted(
                             typed, attribute.unit().map(Unit::symbol).orElse(""))
                     .stream()
                     .map(number -> number.stripTrailingZeros().toPlainString());
         } else if (attribute.type() instanceof ValueType.Day) {
-            return WrittenTime.meanings(typed).stream().map(time -> time.day().toString());
+            return days(typed);
+        } else if (attribute.type() instanceof ValueType.Text) {
+            // a field that takes a day or a month is a text with a pattern
+            return days(typed).filter(day -> attribute.check(day).isEmpty());
         }
         String word = Spelling.fold(typed);
-        String meant = switch (word) {
-            case "true", "y", "ja", "wahr", "oui" -> "yes";
-            case "false", "n", "nein", "falsch", "non" -> "no";
-            default -> word;
-        };
+        String meant = attribute.type() instanceof ValueType.YesNo
+                        || choices(attribute).contains("yes")
+                ? WrittenYesNo.read(typed).map(yes -> yes ? "yes" : "no").orElse(word)
+                : word;
         return choices(attribute).stream()
                 .filter(id -> Spelling.fold(id).equals(meant)
                         || MessageBundle.LANGUAGES.stream()
@@ -55,5 +59,12 @@ final class AttributeValues {
         return attribute.type() instanceof ValueType.Choice choice
                 ? choice.ids()
                 : attribute.type() instanceof ValueType.YesNo ? List.of("yes", "no") : List.of();
+    }
+
+    private static Stream<String> days(String typed) {
+        return WrittenDay.meanings(typed).stream()
+                .map(day -> day.first().equals(day.last())
+                        ? day.first().toString()
+                        : YearMonth.from(day.first()).toString());
     }
 }

@@ -22,6 +22,7 @@ public final class CellFormat {
 
     private final String code;
     private final boolean day;
+    private final boolean month;
     private final boolean time;
     private final boolean percent;
     private final boolean mask;
@@ -33,6 +34,7 @@ public final class CellFormat {
         String signs = code.replaceAll("\"[^\"]*\"|[\\\\_*].", "").toLowerCase(Locale.ROOT);
         time = signs.matches(".*[hs].*") && !signs.equals("standard");
         day = signs.matches(".*(y|d|mmm).*") && !signs.equals("standard");
+        month = signs.contains("y") && signs.contains("m") && !signs.contains("d") && !time;
         percent = signs.contains("%");
         mask = signs.matches("[-/ ]*0[-/ 0]*0[-/ ]*");
     }
@@ -40,7 +42,8 @@ public final class CellFormat {
     /** The formats that a workbook names only by their number, because they depend on an East Asian locale. */
     static CellFormat regional(int id) {
         return switch (id) {
-            case 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58 -> new CellFormat("ymd");
+            case 27, 36, 50, 52, 57 -> new CellFormat("ym"); // as in China
+            case 28, 29, 30, 31, 51, 53, 54, 58 -> new CellFormat("ymd");
             case 32, 33, 34, 35, 55, 56 -> new CellFormat("h:m");
             default -> GENERAL;
         };
@@ -51,6 +54,10 @@ public final class CellFormat {
         double days = number.doubleValue();
         if (days >= 0 && days <= DAYS_MAX && day) {
             String date = date(days + daysLater);
+            if (month && date.endsWith("-01")) {
+                // a typed month is stored as its first day
+                return date.substring(0, date.lastIndexOf('-'));
+            }
             return time && !date.contains(":") ? date + " 00:00:00" : date;
         } else if (days >= 0 && days <= DAYS_MAX && time) {
             long seconds = Math.round(days * DAY_SECONDS);

@@ -2,20 +2,53 @@ package com.jitrace.app.table;
 
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
+import java.util.function.Function;
 
 /**
  * Why a form or a row of a file is not taken.
  *
- * @param line of the file; 0 for a form, or for the file as a whole
+ * @param line as a spreadsheet shows it; 0 for a form, or for the file as a whole
  * @param field "" when it is about no single field
+ * @param code for programs; usually the key of the sentence
+ * @param value the faulty one, cut to 100 characters; or ""
+ * @param suggestion what was expected or may be meant, or ""
  */
-public record FieldFault(int line, String field, Sentence why) {
+public record FieldFault(int line, String field, Sentence why, String code, String value, String suggestion) {
+    public static final int VALUE_CHARACTERS_MAX = 100;
+
+    public FieldFault {
+        value = value.substring(0, Math.min(value.length(), VALUE_CHARACTERS_MAX));
+    }
+
+    public FieldFault(int line, String field, Sentence why) {
+        this(line, field, why, why.key(), "", "");
+    }
+
     public static FieldFault of(String field, String key, Object... arguments) {
         return new FieldFault(0, field, Sentence.of(key, arguments));
     }
 
+    /** For a fault that a pack or a rule puts into words itself. */
+    public static FieldFault worded(String field, String code, Function<Texts, String> words) {
+        return new FieldFault(0, field, Sentence.ofPack(Translated.by(language -> words.apply(Texts.in(language)))))
+                .withCode(code);
+    }
+
     public FieldFault inLine(int number) {
-        return new FieldFault(number, field, why);
+        return new FieldFault(number, field, why, code, value, suggestion);
+    }
+
+    public FieldFault withCode(String other) {
+        return new FieldFault(line, field, why, other, value, suggestion);
+    }
+
+    public FieldFault withValue(String faulty) {
+        return new FieldFault(line, field, why, code, faulty, suggestion);
+    }
+
+    public FieldFault withSuggestion(String meant) {
+        return new FieldFault(line, field, why, code, value, meant);
     }
 
     public String in(Texts texts) {

@@ -6,13 +6,14 @@ import java.util.List;
 /** A text by its key, with its arguments, for a reader whose language is not known yet. */
 public record Sentence(String key, List<String> arguments) {
     private static final int ARGUMENT_CHARACTERS_MAX = 200;
+    private static final int TEXT_CHARACTERS_MAX = 2_000;
     /** Its arguments are the whole text in English and in Chinese. */
     private static final String OF_A_PACK = "packs.said";
 
     public Sentence {
+        int longest = key.equals(OF_A_PACK) ? TEXT_CHARACTERS_MAX : ARGUMENT_CHARACTERS_MAX;
         arguments = arguments.stream()
-                .map(one ->
-                        one.length() > ARGUMENT_CHARACTERS_MAX ? one.substring(0, ARGUMENT_CHARACTERS_MAX) + "…" : one)
+                .map(one -> one.length() > longest ? one.substring(0, longest) + "…" : one)
                 .toList();
     }
 

@@ -14,6 +14,9 @@ public final class Spelling {
 
     /** The text with ordinary blanks, dashes and widths, and without invisible characters. */
     public static String plain(String text) {
+        if (text.chars().allMatch(c -> c < 0x80)) {
+            return text.strip();
+        }
         String visible = INVISIBLE
                 .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll("");

@@ -3,6 +3,7 @@ package com.jitrace.app.text;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,6 +15,9 @@ public final class WrittenNumber {
             Pattern.compile("[+-]?(?:[0-9]+|[0-9]*[.,][0-9]+)(?:[eE][+-]?[0-9]{1,2})?");
     private static final Pattern GROUPED =
             Pattern.compile("([+-]?[1-9][0-9]{0,2}([.,'’ ])[0-9]{3}(?:\\2[0-9]{3})*)(?:(?!\\2)[.,]([0-9]+))?");
+
+    private static final Pattern METRIC = Pattern.compile("([mk]?)(Ah|Wh|W|V|g|Ω)");
+    private static final Map<String, Integer> POWERS = Map.of("m", -3, "", 0, "k", 3);
 
     private WrittenNumber() {}
 
@@ -37,6 +41,20 @@ public final class WrittenNumber {
                     + (grouped.group(3) == null ? "" : "." + grouped.group(3))));
         }
         return meanings;
+    }
+
+    /** The same, but a mass or an electrical value may be written with another prefix: "15000 mAh" is 15 in Ah. */
+    public static List<BigDecimal> converted(String typed, String unit) {
+        List<BigDecimal> plain = meanings(typed, unit);
+        Matcher wanted = METRIC.matcher(Spelling.plain(unit));
+        if (!plain.isEmpty() || !wanted.matches()) {
+            return plain;
+        }
+        return POWERS.entrySet().stream()
+                .flatMap(prefix -> meanings(typed, prefix.getKey() + wanted.group(2)).stream()
+                        .map(number ->
+                                number.scaleByPowerOfTen(prefix.getValue() - POWERS.getOrDefault(wanted.group(1), 0))))
+                .toList();
     }
 
     private static String withoutUnit(String text, String unit) {

@@ -26,10 +26,11 @@ public record WrittenTime(LocalDate day, Optional<LocalTime> time, Optional<Zone
             Pattern.compile("(?<day>.+?)(?:t|,? +|(?<=日))(?<half>上午|下午)? ?(?<hour>\\d{1,2})[:时点h](?<minute>\\d\\d)分?"
                     + "(?::?(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?秒?)? ?(?<meridiem>[ap])?(?:\\.?m\\.?|uhr)?"
                     + " ?(?<utc>z|utc|gmt)?(?<offset>[+-]\\d{1,2}(?::?\\d\\d)?)?");
-    private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4}) ?[-/.年] ?(\\d{1,2}) ?[-/.月] ?(\\d{1,2}) ?日?");
+    private static final Pattern YEAR_FIRST =
+            Pattern.compile("(\\d{4}) ?[-/.年 ] ?(\\d{1,2}|\\p{L}{3,}) ?[-/.月 ] ?(\\d{1,2}) ?日?");
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d{1,2})([-/.]) ?(\\d{1,2})\\2 ?(\\d{4}|\\d\\d)");
     private static final Pattern NAMED =
-            Pattern.compile("(\\d{1,2})(?:st|nd|rd|th)?[-. ]+(\\p{L}+)[-., ]+(\\d{4}|\\d\\d)");
+            Pattern.compile("(\\d{1,2})(?:st|nd|rd|th)?[-./ ]*(?:de )?(\\p{L}+)[-.,/ ]*(?:de )?(\\d{4}|\\d\\d)");
     private static final Pattern MONTH_FIRST = Pattern.compile("^(\\p{L}+)\\.? (\\d{1,2})(?:st|nd|rd|th)?");
     private static final Pattern COMPACT = Pattern.compile("^(\\d{4})(\\d\\d)(\\d\\d)$");
     private static final Map<String, String> MONTHS = months();
@@ -107,16 +108,18 @@ public record WrittenTime(LocalDate day, Optional<LocalTime> time, Optional<Zone
                             .distinct();
         }
         Matcher named = NAMED.matcher(MONTH_FIRST.matcher(text).replaceFirst("$2 $1"));
-        return named.matches()
-                ? day(named.group(3), MONTHS.getOrDefault(Spelling.fold(named.group(2)), "0"), named.group(1))
-                : Stream.empty();
+        return named.matches() ? day(named.group(3), named.group(2), named.group(1)) : Stream.empty();
     }
 
-    private static Stream<LocalDate> day(String year, String month, String day) {
+    /** @param month its number or name */
+    static Stream<LocalDate> day(String year, String month, String day) {
         try {
             return Stream.of(LocalDate.of(
                     Integer.parseInt(year) + (year.length() == 2 ? CENTURY : 0),
-                    Integer.parseInt(month),
+                    Integer.parseInt(
+                            Character.isDigit(month.charAt(0))
+                                    ? month
+                                    : MONTHS.getOrDefault(Spelling.fold(month), "0")),
                     Integer.parseInt(day)));
         } catch (DateTimeException noSuchDay) {
             return Stream.empty();
@@ -134,6 +137,7 @@ public record WrittenTime(LocalDate day, Optional<LocalTime> time, Optional<Zone
                 }
             }
         }
+        months.put("mrz", "3"); // as German Excel writes it
         return Map.copyOf(months);
     }
 }

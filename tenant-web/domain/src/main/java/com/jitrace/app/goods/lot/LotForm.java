@@ -2,12 +2,11 @@ package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.table.CellFormat;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.WrittenTime;
+import com.jitrace.app.text.WrittenDay;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,9 +41,6 @@ public record LotForm(String product, String lot, Map<String, String> values) {
             "expireson|exp(iry|iration)?(date)?|useby|verfallsdatum|有效期至?|失效日期|到期日",
             BEST_BEFORE,
             "bestbeforedate|bestby|bbd|mhd|保质期至|最佳食用日期");
-
-    private static final Pattern MONTH =
-            Pattern.compile("(?<year>\\d{4}) ?[-/.年] ?(?<month>\\d{1,2})月?|(?<month2>\\d{1,2})[-/.](?<year2>\\d{4})");
 
     static LotForm of(FieldFile.FieldRow row) {
         Map<String, String> values = new HashMap<>(row.cells());
@@ -114,19 +109,9 @@ public record LotForm(String product, String lot, Map<String, String> values) {
         return Optional.of(meanings.getFirst());
     }
 
-    /** Medicines and food expire with the end of a month. */
     private static List<LocalDate> meanings(String field, String typed) {
-        Matcher month = MONTH.matcher(typed);
-        if (!month.matches()) {
-            String written = typed.matches("[0-9]{5}") ? CellFormat.date(Double.parseDouble(typed)) : typed;
-            return WrittenTime.meanings(written).stream().map(WrittenTime::day).toList();
-        }
-        boolean yearFirst = month.group("year") != null;
-        return WrittenTime.meanings(month.group(yearFirst ? "year" : "year2") + "-"
-                        + month.group(yearFirst ? "month" : "month2") + "-1")
-                .stream()
-                .filter(first -> !field.equals(MADE))
-                .map(first -> first.day().plusMonths(1).minusDays(1))
+        return WrittenDay.meanings(typed).stream()
+                .map(day -> field.equals(MADE) ? day.first() : day.last())
                 .toList();
     }
 }
