@@ -37,6 +37,13 @@ groups:
           severity: critical
         annotations:
           summary: Accepted records do not become final.
+      - alert: JiTraceBackgroundWorkWaits
+        expr: jitrace_work_lag_seconds{kind!="jobs"} > 600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Background work waits for a thread.
       - alert: JiTraceDatabaseFails
         expr: jitrace_projection_failing > 0
         for: 5m

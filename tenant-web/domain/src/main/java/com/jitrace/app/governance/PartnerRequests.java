@@ -91,6 +91,7 @@ public class PartnerRequests {
             if (Applications.request(session, brand.value(), partner.value()).isPresent()) {
                 return false;
             }
+            Organisations.chargeTo(session, partner, brand);
             session.persist(new PartnerRequest(
                     unitOfWork.newId(),
                     brand.value(),

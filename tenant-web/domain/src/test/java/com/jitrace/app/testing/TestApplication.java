@@ -1,17 +1,16 @@
 package com.jitrace.app.testing;
 
 import com.jitrace.app.consumer.scananalysis.CountingChecks;
-import com.jitrace.app.exchange.epcis.work.EpcisLoop;
-import com.jitrace.app.exchange.webhook.WebhookLoop;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.Dispatcher;
-import com.jitrace.app.organisation.job.JobLoop;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
-import com.jitrace.app.organisation.upkeep.UpkeepLoop;
+import com.jitrace.app.organisation.upkeep.DueOrganisations;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.launcher.database.Access;
@@ -39,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jboss.weld.environment.se.Weld;
 import org.jboss.weld.environment.se.WeldContainer;
 import org.jboss.weld.injection.spi.JpaInjectionServices;
@@ -215,7 +215,10 @@ public final class TestApplication {
     /** Runs the chores that are due, and returns the organisations that were looked at. */
     public List<OrganisationId> upkeep() {
         List<OrganisationId> all = new ArrayList<>();
-        while (all.addAll(the(UpkeepLoop.class).round())) {
+        while (all.addAll(the(DueOrganisations.class).wakeSome())) {
+            while (takeTurn(WorkKind.CHORES)) {
+                // the next one
+            }
             deliverEvents();
         }
         return all;
@@ -225,8 +228,7 @@ public final class TestApplication {
     public boolean deliverEvents() {
         try {
             boolean any = false;
-            while (the(CountingChecks.class).writeNext(0)
-                    || the(Dispatcher.class).deliverNext(0)) {
+            while (the(CountingChecks.class).writeNext(0) || takeTurn(WorkKind.EVENTS)) {
                 any = true;
             }
             return any;
@@ -238,24 +240,29 @@ public final class TestApplication {
 
     /** Sends the messages of webhooks that are due; retries become due by {@link #upkeep}. */
     public void sendWebhooks() {
-        try {
-            while (the(WebhookLoop.class).turn(0)) {
-                deliverEvents();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted at a webhook", e);
+        while (takeTurn(WorkKind.WEBHOOKS)) {
+            deliverEvents();
         }
     }
 
+    /** Takes one turn of background work on this thread; false if none is due. */
+    public boolean takeTurn(WorkKind kind) {
+        return the(WorkRunner.class).runNext(kind).isPresent();
+    }
+
+    /** Works until all EPCIS tasks are idle or wait for the chain; true if anything was done. */
+    public boolean advanceEpcis() {
+        WorkRunner runner = the(WorkRunner.class);
+        runner.wakeParked(WorkKind.EPCIS);
+        return Stream.generate(() -> runner.runNext(WorkKind.EPCIS))
+                .takeWhile(Optional::isPresent)
+                .toList()
+                .contains(Optional.of(NextTurn.AT_ONCE));
+    }
+
     private boolean work() {
-        try {
-            boolean captured = the(EpcisLoop.class).round();
-            return the(JobLoop.class).turn(1) || captured;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted at a job", e);
-        }
+        boolean captured = advanceEpcis();
+        return takeTurn(WorkKind.JOBS) || captured;
     }
 
     /** Provides the administrators' logins, which exist before the beans. */

@@ -14,6 +14,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Starts the application: prepares the node, then starts every {@link BackgroundWorker}. Stops them after the last request. */
 @Singleton
@@ -62,9 +63,11 @@ public class ApplicationStart {
         requests.finish();
         working.forEach(BackgroundWorker::stop);
         running.forEach(Thread::interrupt);
+        // one limit for all, because an interrupt does not end a thread's wait for another server
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STOP_MILLIS_MAX);
         for (Thread thread : running) {
             try {
-                thread.join(STOP_MILLIS_MAX);
+                TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

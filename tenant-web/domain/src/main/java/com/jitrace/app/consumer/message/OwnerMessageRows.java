@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.message;
 
+import com.jitrace.app.organisation.background.Backoff;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.chain.entry.ItemName;
@@ -23,9 +25,7 @@ record OwnerMessageRows(Session session, long now) {
 
     private static final int ROUND_ROWS_MAX = 500;
     private static final int LETTERS_AT_ONCE = 200;
-    private static final Duration TAKEN_FOR = Duration.ofMinutes(3);
-    private static final Duration PAUSE_MIN = Duration.ofSeconds(15);
-    private static final Duration PAUSE_MAX = Duration.ofHours(1);
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(15), Duration.ofHours(1));
 
     enum State {
         WAITING,
@@ -82,7 +82,7 @@ record OwnerMessageRows(Session session, long now) {
                 .where(Sql.of("recipient IN (?)", recipients)).stream()
                         .collect(Collectors.toMap(Contact::id, contact -> contact));
         rows.addAll(due(Sql.of("AND contact_id IN (?)", contacts.keySet())));
-        change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", now + TAKEN_FOR.toMillis()));
+        change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
         Map<List<Object>, DueMessage> messages = new LinkedHashMap<>();
         List<Long> unwanted = new ArrayList<>();
@@ -126,8 +126,8 @@ record OwnerMessageRows(Session session, long now) {
                 Sql.of(
                         "due_at = ? + LEAST(?, GREATEST(?, ? - created_at)), state = IF(created_at < ?, 'FAILED', state)",
                         now,
-                        PAUSE_MAX.toMillis(),
-                        PAUSE_MIN.toMillis(),
+                        BACKOFF.longest().toMillis(),
+                        BACKOFF.shortest().toMillis(),
                         now,
                         now - TRIED_FOR.toMillis()));
     }

@@ -2,8 +2,11 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.push.PushOutcome;
 import com.jitrace.app.consumer.push.PushSender;
-import com.jitrace.app.organisation.background.BackgroundWorker;
-import com.jitrace.app.organisation.background.OrganisationQueue;
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -19,34 +22,33 @@ import org.hibernate.Session;
 
 /** Sends the messages that are due. Brands take turns, a few hundred messages at a time. */
 @ApplicationScoped
-public class SendingOwnerMessages implements BackgroundWorker, Chore {
-    private static final String NAME = "owner-messages";
-    private static final int THREADS = 3;
-
-    private final OrganisationQueue queue = new OrganisationQueue(1);
+public class SendingOwnerMessages implements BackgroundWork, Chore {
     private final Databases databases;
     private final MessageWording wording;
     private final PushSender push;
     private final OwnerMail mail;
     private final Clock clock;
+    private final WorkRunner runner;
 
     @Inject
-    SendingOwnerMessages(Databases databases, MessageWording wording, PushSender push, OwnerMail mail, Clock clock) {
+    SendingOwnerMessages(
+            Databases databases,
+            MessageWording wording,
+            PushSender push,
+            OwnerMail mail,
+            Clock clock,
+            WorkRunner runner) {
         this.databases = databases;
         this.wording = wording;
         this.push = push;
         this.mail = mail;
         this.clock = clock;
+        this.runner = runner;
     }
 
     @Override
-    public void start(Threads threads) {
-        threads.start(NAME, THREADS, () -> queue.serve(NAME, this::sendSome));
-    }
-
-    /** False if no brand was due within that time. */
-    boolean turn(long waitMillis) throws InterruptedException {
-        return queue.turn(waitMillis, NAME, this::sendSome);
+    public WorkKind kind() {
+        return WorkKind.OWNER_MESSAGES;
     }
 
     @Override
@@ -56,19 +58,20 @@ public class SendingOwnerMessages implements BackgroundWorker, Chore {
 
     @Override
     public void run(OrganisationId brand) {
-        queue.add(brand);
+        runner.wake(kind(), brand);
     }
 
     /** Queues messages in the caller's transaction, and begins to send after its commit. */
     void add(Session session, Topic topic, List<OwnerMessageRows.Target> audience) {
         if (!audience.isEmpty()) {
             rows(session).add(topic, audience);
-            OrganisationId brand = databases.workingFor();
-            databases.afterCommit(() -> queue.add(brand));
+            runner.wakeAfterCommit(kind());
         }
     }
 
-    private void sendSome(OrganisationId brand) {
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        OrganisationId brand = turn.organisation();
         List<DueMessage> due = databases.of(brand, session -> rows(session).take());
         List<WordedMessage> worded = wording.word(brand, due);
         List<WordedMessage> letters = mail.isOpen() ? by(Contact.Medium.MAIL, worded) : List.of();
@@ -86,9 +89,7 @@ public class SendingOwnerMessages implements BackgroundWorker, Chore {
             eraseGone(session, pushed.getOrDefault(PushOutcome.GONE, List.of()));
             return rows.firstDueAt() <= rows.now();
         });
-        if (more) {
-            queue.add(brand);
-        }
+        return NextTurn.atOnceIf(more);
     }
 
     private Map<PushOutcome, List<DueMessage>> push(List<WordedMessage> messages) {

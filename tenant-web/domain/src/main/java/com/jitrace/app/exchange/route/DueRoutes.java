@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.organisation.background.OrganisationQueue;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
@@ -13,26 +13,21 @@ import org.hibernate.Session;
 /** The organisations with a route to run: by its schedule, or because something has woken it. */
 @ApplicationScoped
 public class DueRoutes implements Chore {
-    private final OrganisationQueue queue = new OrganisationQueue(1);
-    private final Databases databases;
+
+    private final WorkRunner runner;
     private final Clock clock;
 
     @Inject
-    DueRoutes(Databases databases, Clock clock) {
-        this.databases = databases;
+    DueRoutes(WorkRunner runner, Clock clock) {
+        this.runner = runner;
         this.clock = clock;
-    }
-
-    public OrganisationQueue queue() {
-        return queue;
     }
 
     /** Lets the route run after the commit. */
     public void wake(Session session, String routeId) {
         Sql.of("UPDATE route SET due_at = ? WHERE id = ?", clock.millis(), routeId)
                 .execute(session);
-        OrganisationId organisation = databases.workingFor();
-        databases.afterCommit(() -> queue.add(organisation));
+        runner.wakeAfterCommit(WorkKind.ROUTES);
     }
 
     @Override
@@ -42,6 +37,6 @@ public class DueRoutes implements Chore {
 
     @Override
     public void run(OrganisationId organisation) {
-        queue.add(organisation);
+        runner.wake(WorkKind.ROUTES, organisation);
     }
 }

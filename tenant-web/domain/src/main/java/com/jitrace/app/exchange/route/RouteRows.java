@@ -1,19 +1,17 @@
 package com.jitrace.app.exchange.route;
 
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The table of routes, in one session. */
 public record RouteRows(Session session) {
-    /** Longer than a run, whose steps are all bounded. */
-    static final Duration LEASE = Duration.ofMinutes(10);
 
     List<Route> all() {
         return Sql.of("SELECT * FROM route ORDER BY name, id").list(session, RouteRows::read);
@@ -80,7 +78,7 @@ public record RouteRows(Session session) {
                 .stream()
                 .findFirst()
                 .flatMap(id -> {
-                    long until = now + LEASE.toMillis();
+                    long until = WorkKind.ROUTES.leaseEnd(now);
                     Sql.of("UPDATE route SET due_at = ?, lease_until = ? WHERE id = ?", until, until, id)
                             .execute(session);
                     return find(id);

@@ -1,10 +1,12 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.organisation.background.OrganisationQueue;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.event.EventWatcher;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,17 +15,21 @@ import org.hibernate.Session;
 /** Knows which organisations have something to send. New events wake only those that have a webhook, so they cost all others nothing. */
 @ApplicationScoped
 class DueWebhooks implements Chore, EventWatcher {
-    private static final int THREADS_OF_ONE_ORGANISATION_MAX = 2;
-
-    private final OrganisationQueue queue = new OrganisationQueue(THREADS_OF_ONE_ORGANISATION_MAX);
 
     /** After a start, or a change on another web node, the chore's next look brings it up to date. */
     private final Set<OrganisationId> connected = ConcurrentHashMap.newKeySet();
 
+    private final WorkRunner runner;
+
+    @Inject
+    DueWebhooks(WorkRunner runner) {
+        this.runner = runner;
+    }
+
     @Override
     public void published(OrganisationId organisation) {
         if (connected.contains(organisation)) {
-            queue.add(organisation);
+            runner.wake(WorkKind.WEBHOOKS, organisation);
         }
     }
 
@@ -34,7 +40,7 @@ class DueWebhooks implements Chore, EventWatcher {
 
     @Override
     public void run(OrganisationId organisation) {
-        queue.add(organisation);
+        runner.wake(WorkKind.WEBHOOKS, organisation);
     }
 
     Map<String, Long> times(Session session, OrganisationId organisation) {
@@ -45,9 +51,5 @@ class DueWebhooks implements Chore, EventWatcher {
             connected.add(organisation);
         }
         return times;
-    }
-
-    OrganisationQueue queue() {
-        return queue;
     }
 }

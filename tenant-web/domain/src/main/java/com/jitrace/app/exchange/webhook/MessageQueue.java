@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,17 +18,16 @@ public class MessageQueue {
     /** @param secret it cannot be shown again */
     public record Opened(String id, String secret) {}
 
-    private final Databases databases;
     private final WebhookSecrets secrets;
-    private final DueWebhooks due;
+    private final WorkRunner runner;
     private final Ids ids;
     private final Clock clock;
 
     @Inject
-    MessageQueue(Databases databases, WebhookSecrets secrets, DueWebhooks due, Ids ids, Clock clock) {
-        this.databases = databases;
+    MessageQueue(WebhookSecrets secrets, WorkRunner runner, Ids ids, Clock clock) {
+
         this.secrets = secrets;
-        this.due = due;
+        this.runner = runner;
         this.ids = ids;
         this.clock = clock;
     }
@@ -90,7 +89,6 @@ public class MessageQueue {
     }
 
     void wakeAfterCommit() {
-        OrganisationId organisation = databases.workingFor();
-        databases.afterCommit(() -> due.run(organisation));
+        runner.wakeAfterCommit(WorkKind.WEBHOOKS);
     }
 }

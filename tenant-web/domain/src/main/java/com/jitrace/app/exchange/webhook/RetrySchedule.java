@@ -1,27 +1,23 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** When a failed message is tried again; the pauses are those of the example in Standard Webhooks 1.0.0. */
 final class RetrySchedule {
     /** A webhook whose attempts have all failed for this long is switched off. */
     static final Duration FAILING_MAX = Duration.ofHours(75);
 
-    private static final List<Duration> PAUSES = Stream.of(
-                    "PT5S", "PT5M", "PT30M", "PT2H", "PT5H", "PT10H", "PT14H", "PT20H", "PT24H")
-            .map(Duration::parse)
-            .toList();
+    private static final Backoff OF_MESSAGE =
+            Backoff.of("PT5S", "PT5M", "PT30M", "PT2H", "PT5H", "PT10H", "PT14H", "PT20H", "PT24H");
     private static final Duration RETRY_AFTER_MAX = Duration.ofHours(24);
-    private static final Duration RECEIVER_PAUSE_MAX = Duration.ofMinutes(5);
-    private static final int DOUBLINGS_MAX = 10;
+    private static final Backoff OF_RECEIVER = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     /** These say nothing against the message, so the next one would fail too; 0 is no answer. */
     private static final Set<Integer> UNAVAILABLE = Set.of(0, 429, 502, 503, 504);
@@ -30,7 +26,7 @@ final class RetrySchedule {
 
     /** Empty after the last attempt. The id adds up to a tenth, so that messages which failed together do not return together. */
     static Optional<Duration> ofMessage(String id, int earlierFailures) {
-        return PAUSES.stream()
+        return OF_MESSAGE.pauses().stream()
                 .skip(earlierFailures)
                 .findFirst()
                 .map(pause -> pause.plus(pause.dividedBy(1_000).multipliedBy(Math.floorMod(id.hashCode(), 100))));
@@ -41,7 +37,7 @@ final class RetrySchedule {
         if (!UNAVAILABLE.contains(status)) {
             return Duration.ZERO;
         }
-        long own = Math.min(RECEIVER_PAUSE_MAX.toSeconds(), 1L << Math.min(earlierFailures, DOUBLINGS_MAX));
+        long own = OF_RECEIVER.pause(earlierFailures).toSeconds();
         long asked = retryAfter.map(header -> seconds(header, now)).orElse(0L);
         return Duration.ofSeconds(Math.clamp(asked, own, RETRY_AFTER_MAX.toSeconds()));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -20,8 +21,6 @@ import org.hibernate.Session;
 /** Sends one message and stores what came of it. After a crash between the two it is sent again, with the same id. */
 @ApplicationScoped
 class SendingMessages {
-    /** Longer than a look-up of the name and an attempt together. */
-    static final Duration LEASE = Duration.ofMinutes(1);
 
     private static final Duration NOTIFIED_AFTER = Duration.ofMinutes(30);
     private static final int ANSWER_BYTES_MAX = 1_024;
@@ -89,7 +88,7 @@ class SendingMessages {
     }
 
     private Optional<Leased> lease(Session session, Webhook webhook) {
-        long until = clock.millis() + LEASE.toMillis();
+        long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
         Optional<MessageRows.Outgoing> next = new MessageRows(session, webhook.id()).next(clock.millis());
         if (next.isPresent()) {
             new WebhookRows(session).set(webhook.id(), "lease_until = ?", until);

@@ -1,5 +1,9 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -8,8 +12,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
 /**
@@ -17,26 +24,70 @@ import org.hibernate.Session;
  * and is not copied.
  */
 @ApplicationScoped
-class WebhookSender {
+class WebhookSender implements BackgroundWork {
     private static final int EVENTS_PER_STEP_MAX = 200;
 
+    private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Databases databases;
     private final EventLog log;
     private final WebhookRights rights;
     private final SendingMessages sending;
     private final Clock clock;
+    private final DueWebhooks due;
+    private final RandomGenerator random;
 
     @Inject
-    WebhookSender(Databases databases, EventLog log, WebhookRights rights, SendingMessages sending, Clock clock) {
+    WebhookSender(
+            Databases databases,
+            EventLog log,
+            WebhookRights rights,
+            SendingMessages sending,
+            Clock clock,
+            DueWebhooks due,
+            RandomGenerator random) {
         this.databases = databases;
         this.log = log;
         this.rights = rights;
         this.sending = sending;
         this.clock = clock;
+        this.due = due;
+        this.random = random;
+    }
+
+    @Override
+    public WorkKind kind() {
+        return WorkKind.WEBHOOKS;
+    }
+
+    /** The webhook is chosen by chance, so that a long backlog of one does not hold up the others. */
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        OrganisationId organisation = turn.organisation();
+        List<String> ready =
+                databases.read(organisation, session -> due.times(session, organisation)).entrySet().stream()
+                        .filter(time -> time.getValue() <= clock.millis() && !running.contains(time.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (ready.isEmpty()) {
+            return NextTurn.WHEN_WOKEN;
+        }
+        String id = ready.get(random.nextInt(ready.size()));
+        if (running.add(id)) {
+            try {
+                step(organisation, id, () -> {
+                    if (ready.size() > 1) {
+                        due.run(organisation);
+                    }
+                });
+            } finally {
+                running.remove(id);
+            }
+        }
+        return NextTurn.AT_ONCE;
     }
 
     /** @param beforeCall runs before the receiver is called, which may take long */
-    void step(OrganisationId organisation, String id, Runnable beforeCall) {
+    private void step(OrganisationId organisation, String id, Runnable beforeCall) {
         databases
                 .read(organisation, session -> new WebhookRows(session).find(id))
                 .ifPresent(webhook -> {

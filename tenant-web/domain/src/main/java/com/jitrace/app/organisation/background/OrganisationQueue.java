@@ -1,24 +1,18 @@
 package com.jitrace.app.organisation.background;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /**
  * Organisations with waiting work, for several threads. They take turns, and each can use only a part of the threads, so that much work of one
  * organisation does not delay the others.
  */
 public final class OrganisationQueue {
-    private static final Logger LOG = Logger.getLogger(OrganisationQueue.class.getName());
-    private static final Duration IDLE_WAIT = Duration.ofMinutes(1);
 
     private final int atOnceOfOneMax;
     private final Set<OrganisationId> waiting = new LinkedHashSet<>();
@@ -43,39 +37,6 @@ public final class OrganisationQueue {
             next = next();
         }
         return next;
-    }
-
-    /** Takes turns on this thread until it is interrupted. */
-    public void serve(String subject, Consumer<OrganisationId> work) {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                turn(IDLE_WAIT.toMillis(), subject, work);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * Works for the next organisation; false if none waits within this time. A failure is logged, and a chore must add the organisation again.
-     *
-     * @param subject names the work in the log, like "webhooks"
-     */
-    public boolean turn(long waitMillis, String subject, Consumer<OrganisationId> work) throws InterruptedException {
-        Optional<OrganisationId> next = take(waitMillis);
-        next.ifPresent(organisation -> {
-            try {
-                work.accept(organisation);
-            } catch (RuntimeException e) {
-                LOG.log(
-                        Level.WARNING,
-                        "the " + subject + " of organisation " + organisation + " failed; will retry",
-                        e);
-            } finally {
-                over(organisation);
-            }
-        });
-        return next.isPresent();
     }
 
     /** Number of organisations whose work waits. */

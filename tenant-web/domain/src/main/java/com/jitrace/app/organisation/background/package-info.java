@@ -1,7 +1,7 @@
 /**
- * Describes work that runs outside requests; the start of the application provides the threads.
+ * Runs the work that is done outside requests, and shares the threads fairly between the paying brands.
  *
- * <p>use case, loop → <b>background</b> → threads of the server
+ * <p>commit, upkeep → <b>background</b> → events, jobs, webhooks, routes, mail, owners' messages, EPCIS
  */
 @NullMarked
 package com.jitrace.app.organisation.background;

@@ -1,73 +1,86 @@
 package com.jitrace.app.organisation.event;
 
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
+import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.hibernate.Session;
 
 /** Delivers an organisation's events to the subscribers. One web node at a time delivers to a subscriber. */
 @ApplicationScoped
-public class Dispatcher {
+class Dispatcher implements BackgroundWork, Chore {
     /** After so many events for one subscriber, other organisations get their turn. */
     private static final int EVENTS_PER_TURN_MAX = 100;
 
-    private static final Logger LOG = Logger.getLogger(Dispatcher.class.getName());
+    private record Delivery(OrganisationId organisation, String subscriber) {}
+
+    /** A lease keeps out other nodes, but not a second turn on this one. */
+    private final Set<Delivery> running = ConcurrentHashMap.newKeySet();
 
     private final Databases databases;
     private final EventLog log;
     private final Subscribers subscribers;
     private final WebNode node;
     private final Clock clock;
+    private final WorkRunner runner;
 
     @Inject
-    Dispatcher(Databases databases, EventLog log, Subscribers subscribers, WebNode node, Clock clock) {
+    Dispatcher(
+            Databases databases, EventLog log, Subscribers subscribers, WebNode node, Clock clock, WorkRunner runner) {
         this.databases = databases;
         this.log = log;
         this.subscribers = subscribers;
         this.node = node;
         this.clock = clock;
+        this.runner = runner;
     }
 
-    /** Delivers for the next organisation that has published events; false if there is none within this time. */
-    public boolean deliverNext(long waitMillis) throws InterruptedException {
-        Optional<OrganisationId> next = subscribers.due().take(waitMillis);
-        next.ifPresent(organisation -> {
-            try {
-                deliver(organisation);
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the events of " + organisation + " could not be delivered; will retry", e);
-            } finally {
-                subscribers.due().over(organisation);
-            }
-        });
-        return next.isPresent();
+    @Override
+    public WorkKind kind() {
+        return WorkKind.EVENTS;
     }
 
-    /** Makes {@link #deliverNext} look into this organisation, for retries and for what a crash or another node left. */
-    public void wake(OrganisationId organisation) {
-        subscribers.due().add(organisation);
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) -> subscribers.dueAt(session);
     }
 
-    private void deliver(OrganisationId organisation) {
-        List<Subscriber> all = subscribers.all();
-        if (databases.of(organisation, Dispatcher::hasNewEvents)) {
+    @Override
+    public void run(OrganisationId organisation) {
+        runner.wake(kind(), organisation);
+    }
+
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        OrganisationId organisation = turn.organisation();
+        if (databases.read(organisation, Dispatcher::hasNewEvents)) {
             log.numberNewEvents(organisation);
         }
-        databases
-                .of(
-                        organisation,
-                        session -> all.stream()
-                                .filter(one -> subscription(session, one).next().isPresent())
-                                .toList())
-                .forEach(subscriber -> deliver(organisation, subscriber));
+        boolean more = false;
+        for (Subscriber subscriber :
+                databases.read(organisation, session -> subscribers.due(session, clock.millis()))) {
+            Delivery delivery = new Delivery(organisation, subscriber.name());
+            if (running.add(delivery)) {
+                try {
+                    more |= deliver(turn, subscriber);
+                } finally {
+                    running.remove(delivery);
+                }
+            }
+        }
+        return NextTurn.atOnceIf(more);
     }
 
     private static boolean hasNewEvents(Session session) {
@@ -76,28 +89,32 @@ public class Dispatcher {
                 == 1;
     }
 
-    void deliver(OrganisationId organisation, Subscriber subscriber) {
+    /** Delivers one event even without budget, so that a slow subscriber does not starve the next. True if more are due. */
+    boolean deliver(Turn turn, Subscriber subscriber) {
+        OrganisationId organisation = turn.organisation();
         Optional<Subscription.Due> next = databases.of(
                 organisation, session -> subscription(session, subscriber).take());
-        for (int count = 0; next.isPresent() && count < EVENTS_PER_TURN_MAX; count++) {
+        for (int count = 0;
+                next.isPresent() && count < EVENTS_PER_TURN_MAX && (count == 0 || turn.hasTime());
+                count++) {
             Subscription.Due due = next.get();
-            Subscriber.Result result = handle(organisation, subscriber, due);
+            Subscriber.Result result = handle(turn, subscriber, due);
             next = databases.of(
                     organisation, session -> subscription(session, subscriber).handled(due, result));
         }
-        if (next.isPresent()) {
-            wake(organisation);
-        }
+        return next.isPresent();
     }
 
-    private static Subscriber.Result handle(OrganisationId organisation, Subscriber subscriber, Subscription.Due due) {
+    private static Subscriber.Result handle(Turn turn, Subscriber subscriber, Subscription.Due due) {
         try {
-            return subscriber.handle(organisation, due.event());
+            return subscriber.handle(turn.organisation(), due.event());
         } catch (RuntimeException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "%s failed at event %d of %s, attempt %d; will retry"
-                            .formatted(subscriber.name(), due.event().number(), organisation, due.attempts() + 1),
+            turn.failed(
+                    "attempt %d of %s at event %d"
+                            .formatted(
+                                    due.attempts() + 1,
+                                    subscriber.name(),
+                                    due.event().number()),
                     e);
             return Subscriber.Result.TRY_LATER;
         }

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.event;
 
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -20,13 +22,20 @@ public class Events {
     private final Subscribers subscribers;
     private final Clock clock;
     private final List<EventWatcher> watchers;
+    private final WorkRunner runner;
 
     @Inject
-    Events(Databases databases, Subscribers subscribers, Clock clock, @Any Instance<EventWatcher> watchers) {
+    Events(
+            Databases databases,
+            Subscribers subscribers,
+            Clock clock,
+            @Any Instance<EventWatcher> watchers,
+            WorkRunner runner) {
         this.databases = databases;
         this.subscribers = subscribers;
         this.clock = clock;
         this.watchers = watchers.stream().toList();
+        this.runner = runner;
     }
 
     /** Writes into the log of the organisation in whose database the session works. */
@@ -55,7 +64,7 @@ public class Events {
         databases.afterCommit(() -> watchers.forEach(watcher -> watcher.published(organisation)));
         if (subscribers.want(events.stream().map(DomainEvent::type).collect(Collectors.toSet()))) {
 
-            databases.afterCommit(() -> subscribers.due().add(organisation));
+            runner.wakeAfterCommit(WorkKind.EVENTS);
         }
     }
 }

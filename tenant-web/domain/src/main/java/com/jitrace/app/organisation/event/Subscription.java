@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.event;
 
+import com.jitrace.app.organisation.background.Backoff;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import java.time.Duration;
@@ -9,19 +11,13 @@ import org.hibernate.Session;
 
 /** Cursor, lease and retries of one subscriber in one organisation, in the caller's transaction. */
 record Subscription(Session session, Subscriber subscriber, WebNode node, long now) {
-    /** Renewed with each event. It is longer than the longest transaction, because a subscriber may be in one. */
-    static final Duration LEASE = Duration.ofSeconds(150);
-
-    static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    static final Duration PAUSE_MAX = Duration.ofMinutes(5);
-
-    private static final int DOUBLINGS_MAX = 20;
+    static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     /** @param attempts how often the subscriber has had this event */
     record Due(StoredEvent event, int attempts) {}
 
     /** A new event, or else one whose pause is over. */
-    Optional<Due> next() {
+    private Optional<Due> next() {
         return first(Sql.of(
                         "SELECT e.*, 0 AS attempts FROM domain_event e WHERE type IN (?)"
                                 + " AND number > COALESCE((SELECT c.number FROM event_cursor c WHERE c.subscriber = ?), 0) ORDER BY number LIMIT 1",
@@ -57,11 +53,14 @@ record Subscription(Session session, Subscriber subscriber, WebNode node, long n
         Sql.of("UPDATE event_cursor SET number = GREATEST(number, ?) WHERE subscriber = ?", number, subscriber.name())
                 .execute(session);
         if (result == Subscriber.Result.TRY_LATER) {
-            long pause =
-                    Math.min(PAUSE_MAX.toMillis(), PAUSE_MIN.toMillis() << Math.min(due.attempts(), DOUBLINGS_MAX));
+
             Sql.of(
                             "REPLACE INTO event_retry (subscriber, number, attempts, retry_at) VALUES (?)",
-                            List.of(subscriber.name(), number, due.attempts() + 1, now + pause))
+                            List.of(
+                                    subscriber.name(),
+                                    number,
+                                    due.attempts() + 1,
+                                    BACKOFF.retryAt(now, due.attempts())))
                     .execute(session);
         } else if (due.attempts() > 0) {
             Sql.of("DELETE FROM event_retry WHERE subscriber = ? AND number = ?", subscriber.name(), number)
@@ -84,7 +83,7 @@ record Subscription(Session session, Subscriber subscriber, WebNode node, long n
     private Optional<Due> leaseNext() {
         Optional<Due> next = next();
         Sql lease = next.isPresent()
-                ? Sql.of("holder = ?, lease_until = ?", node.id(), now + LEASE.toMillis())
+                ? Sql.of("holder = ?, lease_until = ?", node.id(), WorkKind.EVENTS.leaseEnd(now))
                 : Sql.of("holder = NULL");
         Sql.of("UPDATE event_cursor SET ? WHERE subscriber = ?", lease, subscriber.name())
                 .execute(session);

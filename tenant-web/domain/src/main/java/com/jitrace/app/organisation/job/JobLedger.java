@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.job;
 
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -19,9 +20,6 @@ import org.hibernate.Session;
 public class JobLedger {
     /** A job that was interrupted this often is given up, because it may itself be the cause of the crashes. */
     static final int STARTS_MAX = 5;
-
-    /** How long a lease lasts without renewal. It is longer than the longest transaction, because no lease is renewed during one. */
-    static final Duration LEASE = Duration.ofSeconds(150);
 
     /** How long a result can be downloaded. */
     static final Duration RESULT_KEPT = Duration.ofDays(7);
@@ -104,7 +102,7 @@ public class JobLedger {
     private Job begun(OrganisationId organisation, Job job) {
         endings.dropFile(organisation, job);
         job.started(ids.next(), clock.millis());
-        job.leasedBy(node, clock.millis() + LEASE.toMillis());
+        job.leasedBy(node, WorkKind.JOBS.leaseEnd(clock.millis()));
         return job;
     }
 
@@ -114,7 +112,7 @@ public class JobLedger {
             Optional<Job> job = same(session, run).filter(stored -> !stored.isCancelAsked());
             job.ifPresent(stored -> {
                 stored.progressed(done, total);
-                stored.leasedBy(node, clock.millis() + LEASE.toMillis());
+                stored.leasedBy(node, WorkKind.JOBS.leaseEnd(clock.millis()));
             });
             return job.isPresent();
         });

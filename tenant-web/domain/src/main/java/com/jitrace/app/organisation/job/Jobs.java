@@ -5,6 +5,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,15 +44,15 @@ public class Jobs {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     private final UnitOfWork unitOfWork;
-    private final JobQueue queue;
+    private final WorkRunner runner;
     private final JobFolder folder;
     private final JobHandlers works;
     private final SecurityLog log;
 
     @Inject
-    Jobs(UnitOfWork unitOfWork, JobQueue queue, JobFolder folder, JobHandlers works, SecurityLog log) {
+    Jobs(UnitOfWork unitOfWork, WorkRunner runner, JobFolder folder, JobHandlers works, SecurityLog log) {
         this.unitOfWork = unitOfWork;
-        this.queue = queue;
+        this.runner = runner;
         this.folder = folder;
         this.works = works;
         this.log = log;
@@ -66,7 +68,7 @@ public class Jobs {
         works.of(order.kind());
         Job job = new Job(unitOfWork.newId(), who, order, unitOfWork.now());
         session.persist(job);
-        queue.afterCommit(who.organisation());
+        runner.wakeAfterCommit(WorkKind.JOBS);
         return job;
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.mail;
 
+import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
@@ -23,7 +24,7 @@ public class QueuedMail {
     }
 
     static final Duration TRIED_FOR = Duration.ofDays(28);
-    private static final long PAUSE_MINUTES_MAX = 30;
+    private static final Backoff BACKOFF = Backoff.of("PT1M", "PT4M", "PT9M", "PT16M", "PT25M", "PT30M");
     private static final int FAULT_CHARACTERS_MAX = 200;
     private static final String SEALED_AS = "letter";
 
@@ -117,8 +118,6 @@ public class QueuedMail {
             end(State.BOUNCED);
         }
         fault = why.substring(0, Math.min(why.length(), FAULT_CHARACTERS_MAX));
-        dueAt = now
-                + Duration.ofMinutes(Math.min(PAUSE_MINUTES_MAX, (long) attempts * attempts))
-                        .toMillis();
+        dueAt = BACKOFF.retryAt(now, attempts - 1);
     }
 }

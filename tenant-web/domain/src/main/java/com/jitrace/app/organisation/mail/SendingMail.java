@@ -1,10 +1,17 @@
 package com.jitrace.app.organisation.mail;
 
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.ControlTerm;
+import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.mail.MessagingException;
 import jakarta.persistence.LockModeType;
@@ -21,9 +28,8 @@ import org.hibernate.Session;
 
 /** Sends the letters that are due. Each web node does so; a letter is taken by one at a time. */
 @ApplicationScoped
-public class SendingMail {
+public class SendingMail implements BackgroundWork {
     private static final Logger LOG = Logger.getLogger(SendingMail.class.getName());
-    private static final Duration TAKEN_FOR = Duration.ofMinutes(10);
     private static final Duration KEPT_FOR = Duration.ofDays(30);
     private static final int ROUND_LETTERS_MAX = 200;
     private static final int DAILY_LINES_MAX = 100;
@@ -45,6 +51,22 @@ public class SendingMail {
         this.clock = clock;
     }
 
+    @Produces
+    static ControlTerm term() {
+        return new ControlTerm(new Term("queued_mail", List.of("id"), "created_at", "TRUE", KEPT_FOR));
+    }
+
+    @Override
+    public WorkKind kind() {
+        return WorkKind.MAIL;
+    }
+
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        round();
+        return NextTurn.WHEN_WOKEN;
+    }
+
     /** Ends early when the mail server fails, because the next letter would wait for it in vain too. */
     public void round() {
         boolean more = queue.isOpen() && clock.millis() >= pausedUntil;
@@ -56,7 +78,7 @@ public class SendingMail {
     private Optional<QueuedMail> take(Session session) {
         due(session, QueuedMail.State.HELD).ifPresent(first -> merge(session, first));
         Optional<QueuedMail> next = due(session, QueuedMail.State.WAITING);
-        next.ifPresent(mail -> mail.attemptUntil(clock.millis() + TAKEN_FOR.toMillis()));
+        next.ifPresent(mail -> mail.attemptUntil(kind().leaseEnd(clock.millis())));
         return next;
     }
 
@@ -147,11 +169,5 @@ public class SendingMail {
                         session,
                         row -> new Backlog(row.getLong(1), Duration.ofMillis(now - row.getLong(2)), row.getString(3)))
                 .getFirst());
-    }
-
-    public void forgetOld() {
-        databases.control(session -> session.createMutationQuery("delete from QueuedMail m where m.createdAt < :oldest")
-                .setParameter("oldest", clock.millis() - KEPT_FOR.toMillis())
-                .executeUpdate());
     }
 }

@@ -2,22 +2,25 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.credential.FailedSignIns;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.logging.Level;
-import java.util.logging.Logger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Logs refused sign-ins, closes organisations that end, and forgets old wrong tries. */
 @ApplicationScoped
-class AccountUpkeep {
-    private static final Logger LOG = Logger.getLogger(AccountUpkeep.class.getName());
+class AccountUpkeep implements BackgroundWork {
     private static final int CLOSING_EACH_ROUNDS = 10;
     private static final int FORGETTING_EACH_ROUNDS = 1_200;
 
     private final SecurityLog log;
     private final ClosingOrganisations closing;
     private final FailedSignIns failedSignIns;
+    private final AtomicLong rounds = new AtomicLong();
 
     @Inject
     AccountUpkeep(SecurityLog log, ClosingOrganisations closing, FailedSignIns failedSignIns) {
@@ -26,22 +29,21 @@ class AccountUpkeep {
         this.failedSignIns = failedSignIns;
     }
 
-    /** Call it every few seconds, with rounds counted from 0. */
-    void round(long round) {
-        if (round % CLOSING_EACH_ROUNDS == 0) {
-            attempt(closing::round);
-        }
-        if (round % FORGETTING_EACH_ROUNDS == 0) {
-            attempt(failedSignIns::forgetOld);
-        }
-        log.writeRefusals();
+    @Override
+    public WorkKind kind() {
+        return WorkKind.ACCOUNTS;
     }
 
-    private static void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "account maintenance failed; will retry", e);
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        long round = rounds.getAndIncrement();
+        log.writeRefusals();
+        if (round % FORGETTING_EACH_ROUNDS == 0) {
+            failedSignIns.forgetOld();
         }
+        if (round % CLOSING_EACH_ROUNDS == 0) {
+            closing.round();
+        }
+        return NextTurn.WHEN_WOKEN;
     }
 }

@@ -93,10 +93,17 @@ public class OrganisationActivity {
     }
 
     /** Some of the organisations that are to be looked at now, the most recently used first. */
-    public List<Mark> due() {
+    public List<Mark> due(Set<OrganisationId> except) {
+        Sql wanted = Sql.of("a.due_at <= ?", clock.millis())
+                .andIf(
+                        !except.isEmpty(),
+                        "a.organisation_id NOT IN (?)",
+                        except.stream().map(OrganisationId::value).toList())
+                // after an upgrade all are due, and idle ones shall not fill the queue in front of those in use
+                .andIf(except.size() >= DUE_ROWS_MAX, "a.used_until > ?", clock.millis());
         return databases.readControl(session -> Sql.of(
-                        "SELECT a.organisation_id, a.used_until FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE a.due_at <= ? ORDER BY a.used_until DESC LIMIT ?",
-                        clock.millis(),
+                        "SELECT a.organisation_id, a.used_until FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE ? ORDER BY a.used_until DESC LIMIT ?",
+                        wanted,
                         DUE_ROWS_MAX)
                 .list(session, row -> new Mark(new OrganisationId(row.getString(1)), row.getLong(2))));
     }

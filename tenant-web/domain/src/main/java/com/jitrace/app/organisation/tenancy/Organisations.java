@@ -114,6 +114,7 @@ public class Organisations {
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind, String partyId) {
         return databases.control(session -> partyOf(session, organisation, tenant)
                 .orElseGet(() -> {
+                    chargeTo(session, organisation, tenant);
                     Party added = new Party(partyId, organisation, tenant, kind);
                     session.persist(added);
                     return added;
@@ -161,12 +162,24 @@ public class Organisations {
 
     /** The party as which an organisation acts for a brand; the first call creates it with a random id. */
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind) {
-        return databases.control(session -> partyOf(session, organisation, tenant)
-                .orElseGet(() -> {
-                    Party added = new Party(OrganisationId.random(random).value(), organisation, tenant, kind);
-                    session.persist(added);
-                    return added;
-                }));
+        return party(organisation, tenant, kind, OrganisationId.random(random).value());
+    }
+
+    /** Makes the brand the one that pays for a partner, unless another came first. */
+    public static void chargeTo(Session control, OrganisationId partner, OrganisationId brand) {
+        Sql.of(
+                        "UPDATE organisation SET paying_brand = ? WHERE id = ? AND kind = 'PARTNER' AND paying_brand IS NULL",
+                        brand.value(),
+                        partner.value())
+                .execute(control);
+    }
+
+    /** Whose share of threads and storage the organisation uses: its own, unless it is a partner. Empty until a brand has asked for that partner. */
+    public Optional<OrganisationId> payingBrand(OrganisationId organisation) {
+        Sql query = Sql.of(
+                "SELECT COALESCE(paying_brand, id) FROM organisation WHERE id = ? AND (kind <> 'PARTNER' OR paying_brand IS NOT NULL)",
+                organisation.value());
+        return databases.readControl(session -> query.first(session, row -> new OrganisationId(row.getString(1))));
     }
 
     /** The party as which an organisation acts for a brand, if it has one. */

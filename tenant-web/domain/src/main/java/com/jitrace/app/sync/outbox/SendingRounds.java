@@ -1,7 +1,9 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,15 +23,14 @@ import java.util.logging.Logger;
 final class SendingRounds {
     private static final Logger LOG = Logger.getLogger(SendingRounds.class.getName());
     static final long PATIENCE_MILLIS = 1_000;
-    static final long PAUSE_MILLIS_MIN = 1_000;
-    static final long PAUSE_MILLIS_MAX = 64_000;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
 
     /** An organisation that failed before is not tried while so many rounds are unfinished: each occupies a thread and a connection. */
     private static final int UNFINISHED_MAX = 8;
 
     private static final long STOP_MILLIS_MAX = 5_000;
 
-    private record Pause(long millis, long until) {}
+    private record Pause(int failures, long until) {}
 
     private final Predicate<OrganisationId> round;
     private final Executor threads;
@@ -70,8 +71,8 @@ final class SendingRounds {
             }
         } catch (RuntimeException e) {
             Pause before = failing.get(organisation);
-            long millis = before == null ? PAUSE_MILLIS_MIN : Math.min(2 * before.millis(), PAUSE_MILLIS_MAX);
-            failing.put(organisation, new Pause(millis, clock.millis() + millis));
+            int failures = before == null ? 0 : before.failures();
+            failing.put(organisation, new Pause(failures + 1, BACKOFF.retryAt(clock.millis(), failures)));
             if (before == null) {
                 LOG.log(Level.WARNING, "sending for " + organisation + " failed; it is tried again", e);
             }

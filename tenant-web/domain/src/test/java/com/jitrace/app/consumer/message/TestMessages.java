@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.mail.SendingMail;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
@@ -61,14 +62,14 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
                 .orElseThrow();
     }
 
-    void send() throws InterruptedException {
-        while (APPLICATION.the(SendingOwnerMessages.class).turn(0)) {
+    void send() {
+        while (APPLICATION.takeTurn(WorkKind.OWNER_MESSAGES)) {
             APPLICATION.deliverEvents();
         }
         APPLICATION.the(SendingMail.class).round();
     }
 
-    void sendAfter(Duration time) throws InterruptedException {
+    void sendAfter(Duration time) {
         APPLICATION.clock().move(time);
         APPLICATION.upkeep();
         send();

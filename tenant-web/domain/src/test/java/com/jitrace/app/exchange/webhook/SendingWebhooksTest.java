@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.PasswordLinks;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -260,11 +261,11 @@ class SendingWebhooksTest {
     }
 
     @Test
-    void eventsWakeNoSenderForAnOrganisationWithoutWebhooks() throws InterruptedException {
+    void eventsWakeNoSenderForAnOrganisationWithoutWebhooks() {
         asAdmin(() -> managing.delete(hook.id()));
         APPLICATION.sendWebhooks();
         publish();
-        assertThat(APPLICATION.the(WebhookLoop.class).turn(0)).isFalse();
+        assertThat(APPLICATION.takeTurn(WorkKind.WEBHOOKS)).isFalse();
     }
 
     private static String signature(String secret, Call call) throws Exception {

@@ -3,6 +3,9 @@ package com.jitrace.app.organisation.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -76,11 +79,11 @@ public class DispatcherTest {
         publish("bad", "good");
         for (int second = 0; second < 3; second++) {
             deliver("1", failing);
-            APPLICATION.clock().move(Subscription.PAUSE_MIN);
+            APPLICATION.clock().move(Subscription.BACKOFF.shortest());
         }
         assertThat(delivered).containsExactly("bad", "good", "bad");
         deliver("1", event -> Subscriber.Result.DONE);
-        APPLICATION.clock().move(Subscription.PAUSE_MAX);
+        APPLICATION.clock().move(Subscription.BACKOFF.longest());
         deliver("1", failing);
         assertThat(delivered).containsExactly("bad", "good", "bad", "bad");
     }
@@ -94,7 +97,7 @@ public class DispatcherTest {
                 .hasMessage("the node is gone");
         deliver("2", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a");
-        APPLICATION.clock().move(Subscription.LEASE.plusSeconds(1));
+        APPLICATION.clock().move(WorkKind.EVENTS.lease().plusSeconds(1));
         deliver("2", event -> Subscriber.Result.DONE);
         deliver("1", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a", "a");
@@ -132,8 +135,9 @@ public class DispatcherTest {
                         log,
                         APPLICATION.the(Subscribers.class),
                         new WebNode(node.repeat(32)),
-                        APPLICATION.clock())
-                .deliver(BRAND, new Recorder(type, delivered, handling));
+                        APPLICATION.clock(),
+                        APPLICATION.the(WorkRunner.class))
+                .deliver(new Turn(BRAND, APPLICATION.clock()), new Recorder(type, delivered, handling));
     }
 
     private record Recorder(String name, List<String> delivered, Function<StoredEvent, Result> handling)

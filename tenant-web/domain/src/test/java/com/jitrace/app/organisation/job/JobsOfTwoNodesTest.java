@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -98,7 +99,7 @@ class JobsOfTwoNodesTest {
         order();
         Job lost = one.take(ORGANISATION).orElseThrow();
         assertThat(two.resume(ORGANISATION, false)).isFalse();
-        clock.move(JobLedger.LEASE.plus(A_SECOND));
+        clock.move(WorkKind.JOBS.lease().plus(A_SECOND));
         assertThat(two.resume(ORGANISATION, false)).isTrue();
         Job taken = two.take(ORGANISATION).orElseThrow();
         assertThat(taken.id()).isEqualTo(lost.id());
@@ -117,7 +118,7 @@ class JobsOfTwoNodesTest {
         order();
         Job job = one.take(ORGANISATION).orElseThrow();
         for (int step = 1; step < 5; step++) {
-            clock.move(JobLedger.LEASE.minus(A_SECOND));
+            clock.move(WorkKind.JOBS.lease().minus(A_SECOND));
             assertThat(one.progress(ORGANISATION, job, step, 5)).isTrue();
             assertThat(two.resume(ORGANISATION, false)).isFalse();
             assertThat(two.take(ORGANISATION)).isEmpty();

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.monitoring;
 
-import com.jitrace.app.organisation.job.JobQueue;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.TenantConnectionProvider;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
@@ -21,14 +22,14 @@ class PlatformGauges implements Measures {
 
     private final ChainGateway chain;
     private final Projector projector;
-    private final JobQueue jobs;
+    private final WorkRunner runner;
     private final OutboxSender outbox;
 
     @Inject
-    PlatformGauges(ChainGateway chain, Projector projector, JobQueue jobs, OutboxSender outbox) {
+    PlatformGauges(ChainGateway chain, Projector projector, WorkRunner runner, OutboxSender outbox) {
         this.chain = chain;
         this.projector = projector;
-        this.jobs = jobs;
+        this.runner = runner;
         this.outbox = outbox;
     }
 
@@ -86,8 +87,16 @@ class PlatformGauges implements Measures {
                 "jitrace_outbox_lag_seconds",
                 "Age of the oldest accepted statement that is not final",
                 () -> outbox.lagMillis() / MILLIS_PER_SECOND);
-        number(registry, "jitrace_jobs_running", "Jobs that run", jobs::running);
-        number(registry, "jitrace_jobs_waiting", "Organisations with waiting jobs", jobs::waiting);
+        number(
+                registry,
+                "jitrace_jobs_running",
+                "Jobs that run",
+                () -> runner.metrics(WorkKind.JOBS).running());
+        number(
+                registry,
+                "jitrace_jobs_waiting",
+                "Organisations with waiting jobs",
+                () -> runner.metrics(WorkKind.JOBS).waiting());
         number(registry, "jitrace_database_connections", "Database connections in use", TenantConnectionProvider::lent);
     }
 

@@ -15,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventHash;
-import com.jitrace.app.exchange.epcis.work.EpcisLoop;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -149,7 +148,7 @@ class EpcisCaptureIT {
     void aStepThatIsCertifiedStaysWhenTheGoodsMoveAwayUnderTheCapture() throws InterruptedException {
         Reply accepted =
                 MAKER.post(document(step("commissioning", first), shipping(SHOP, first), step("inspecting", first)));
-        APPLICATION.the(EpcisLoop.class).round();
+        APPLICATION.advanceEpcis();
         BRAND.admin.post("sales", tea.items(0, 0).in("DE-BY")).expect(202);
         JsonObject job = MAKER.ended(accepted);
         assertThat(faults(job, "errors")).containsExactly("2 capture.sold");
@@ -166,7 +165,7 @@ class EpcisCaptureIT {
                 .getFirst()
                 .toString();
         Reply accepted = SELLER.proceeding().post(document(step("receiving", first), step("receiving", second)));
-        APPLICATION.the(EpcisLoop.class).round();
+        APPLICATION.advanceEpcis();
         BRAND.admin
                 .post("corrections", Body.of("submission", Long.parseLong(submission)))
                 .expect(202);

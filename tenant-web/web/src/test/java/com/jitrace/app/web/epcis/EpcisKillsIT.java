@@ -11,7 +11,6 @@ import static com.jitrace.app.web.epcis.TestEpcis.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.work.EpcisLoop;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxSender;
@@ -112,7 +111,7 @@ class EpcisKillsIT {
         Crash crash = new Crash(place, WRITERS);
         crash.during(() -> sender.post(document(events)));
         for (int round = 0; round < PLACES && !crash.hasHappened(); round++) {
-            crash.during(APPLICATION.the(EpcisLoop.class)::round);
+            crash.during(APPLICATION::advanceEpcis);
             APPLICATION.the(OutboxSender.class).round(BRAND.organisation.id());
             APPLICATION.certify();
             APPLICATION.the(Projector.class).round();

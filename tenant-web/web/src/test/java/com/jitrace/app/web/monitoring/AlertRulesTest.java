@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.PackRunner;
 import com.jitrace.app.governance.customer.EndingLicences;
-import com.jitrace.app.organisation.job.JobQueue;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.mail.SendingMail;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.sync.outbox.OutboxSender;
@@ -40,12 +40,13 @@ class AlertRulesTest {
         PrometheusRegistry registry = new PrometheusRegistry();
         List.of(
                         new RequestTimes(),
+                        new WorkGauges(APPLICATION.the(WorkRunner.class)),
                         new PackGauges(APPLICATION.the(PackRunner.class)),
                         new LicenceGauges(APPLICATION.the(EndingLicences.class), Runnable::run, APPLICATION.clock()),
                         new PlatformGauges(
                                 APPLICATION.the(ChainGateway.class),
                                 APPLICATION.the(Projector.class),
-                                APPLICATION.the(JobQueue.class),
+                                APPLICATION.the(WorkRunner.class),
                                 APPLICATION.the(OutboxSender.class)),
                         new OperatingGauges(
                                 new HealthAnswers(MonitoringTest.beans(List.of())),

@@ -2,7 +2,8 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.event.Dispatcher;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -94,7 +95,7 @@ class EventsIT {
         assertThat(BRAND.admin.get(reports).rows("events")).isEmpty();
 
         APPLICATION.clock().move(Duration.ofSeconds(1));
-        APPLICATION.the(Dispatcher.class).wake(SHOP.organisation.id());
+        APPLICATION.the(WorkRunner.class).wake(WorkKind.EVENTS, SHOP.organisation.id());
         APPLICATION.settle();
         assertThat(BRAND.admin.get(reports).rows("events"))
                 .singleElement()

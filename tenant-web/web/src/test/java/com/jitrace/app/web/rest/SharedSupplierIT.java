@@ -2,7 +2,8 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.event.Dispatcher;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -289,7 +290,7 @@ class SharedSupplierIT {
                     .execute(session);
             return true;
         });
-        APPLICATION.the(Dispatcher.class).wake(FOUNDRY.id());
+        APPLICATION.the(WorkRunner.class).wake(WorkKind.EVENTS, FOUNDRY.id());
     }
 
     private static String upload(ApiClient who, String title) throws IOException {

@@ -4,11 +4,12 @@ import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.work.EpcisLoop;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
@@ -33,20 +34,20 @@ public class CapturingEvents {
     static final int OPEN_CAPTURES_MAX = 50;
     static final long STORED_CHARACTERS_MAX = 20_000_000_000L;
     private static final int ERRORS_IN_LISTS_MAX = 3;
-    private static final Slots READERS = new Slots("EPCIS documents", EpcisLoop.AT_ONCE_MAX, 20_000);
+    private static final Slots READERS = new Slots("EPCIS documents", WorkKind.EPCIS.threads(), 20_000);
 
     /** @param event its eventID */
     public record OfOneEvent(Capture capture, String event) {}
 
     private final UnitOfWork unitOfWork;
     private final ChainAvailability chainAvailability;
-    private final EpcisLoop loop;
+    private final WorkRunner runner;
 
     @Inject
-    CapturingEvents(UnitOfWork unitOfWork, ChainAvailability chainAvailability, EpcisLoop loop) {
+    CapturingEvents(UnitOfWork unitOfWork, ChainAvailability chainAvailability, WorkRunner runner) {
         this.unitOfWork = unitOfWork;
         this.chainAvailability = chainAvailability;
-        this.loop = loop;
+        this.runner = runner;
     }
 
     /** Checks the form, stores the document and starts its job; throws {@link EpcisProblem}. */
@@ -106,7 +107,7 @@ public class CapturingEvents {
             rows.refuse(document.faults(), now);
             rows.add(document.events());
             rows.warn(document.warnings(), now);
-            unitOfWork.afterCommit(() -> loop.run(who.organisation()));
+            runner.wakeAfterCommit(WorkKind.EPCIS);
             return rows.read(ERRORS_IN_LISTS_MAX);
         });
     }

@@ -3,10 +3,11 @@ package com.jitrace.app.exchange.epcis.history;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.store.CapturedEntries;
 import com.jitrace.app.exchange.epcis.store.EventStore;
-import com.jitrace.app.exchange.epcis.work.EpcisLoop;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -43,16 +44,20 @@ public class FollowingRecords implements EpcisTask {
     private final Organisations organisations;
     private final CodeLookup codeLookup;
     private final Outbox outbox;
-    private final EpcisLoop loop;
+    private final WorkRunner runner;
 
     @Inject
     FollowingRecords(
-            UnitOfWork unitOfWork, Organisations organisations, CodeLookup codeLookup, Outbox outbox, EpcisLoop loop) {
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            CodeLookup codeLookup,
+            Outbox outbox,
+            WorkRunner runner) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
         this.outbox = outbox;
-        this.loop = loop;
+        this.runner = runner;
     }
 
     /** True when each record is an event; otherwise the rest is done in the background. */
@@ -63,7 +68,7 @@ public class FollowingRecords implements EpcisTask {
             }
         }
         behind.add(organisation);
-        loop.run(organisation);
+        runner.wake(WorkKind.EPCIS, organisation);
         return false;
     }
 

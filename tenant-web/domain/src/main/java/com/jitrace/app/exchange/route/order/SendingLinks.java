@@ -86,7 +86,7 @@ public class SendingLinks {
             ShopOrderRows rows = new ShopOrderRows(session);
             rows.change(order.id(), state, faults);
             if (state == ShopOrder.State.SOLD) {
-                rows.postpone(order.id(), RoutePauses.afterFailure(unitOfWork.now(), order.failures()));
+                rows.postpone(order.id(), RoutePauses.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures()));
             }
             if (failed || mended) {
                 receipts.replace(

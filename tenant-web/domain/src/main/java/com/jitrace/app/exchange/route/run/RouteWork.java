@@ -20,6 +20,7 @@ class RouteWork {
     private final CollectingFiles incoming;
     private final PollingDocuments polling;
     private final SendingFiles outgoing;
+    private final Clock clock;
 
     @Inject
     RouteWork(
@@ -27,16 +28,18 @@ class RouteWork {
             SendingLinks links,
             CollectingFiles incoming,
             PollingDocuments polling,
-            SendingFiles outgoing) {
+            SendingFiles outgoing,
+            Clock clock) {
         this.receipts = receipts;
         this.links = links;
         this.incoming = incoming;
         this.polling = polling;
         this.outgoing = outgoing;
+        this.clock = clock;
     }
 
     /** Returns when it has work again, apart from its schedule; {@link Chore#NEVER} if it knows of none. */
-    long run(Route route, RouteKind kind, Clock clock) {
+    long run(Route route, RouteKind kind) {
         if (kind.isOutgoing()) {
             return outgoing.sendNext(route, kind) ? clock.millis() : Chore.NEVER;
         }

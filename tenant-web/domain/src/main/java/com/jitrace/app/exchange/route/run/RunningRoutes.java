@@ -6,6 +6,10 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RoutePauses;
 import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,13 +18,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** Runs a route under a lease, so that two web nodes do not work at one place, and sets the time of its next run. */
 @ApplicationScoped
-public class RunningRoutes {
-    private static final Logger LOG = Logger.getLogger(RunningRoutes.class.getName());
+class RunningRoutes implements BackgroundWork {
 
     private final Databases databases;
     private final RouteContext context;
@@ -37,17 +38,24 @@ public class RunningRoutes {
         this.clock = clock;
     }
 
-    /** False if none of the organisation's routes is due. */
-    public boolean runNext(OrganisationId organisation) {
-        Optional<Route> due = databases.of(organisation, session -> new RouteRows(session).takeDue(clock.millis()));
-        due.ifPresent(route -> run(organisation, route));
-        return due.isPresent();
+    @Override
+    public WorkKind kind() {
+        return WorkKind.ROUTES;
     }
 
-    private void run(OrganisationId organisation, Route route) {
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        Optional<Route> due =
+                databases.of(turn.organisation(), session -> new RouteRows(session).takeDue(clock.millis()));
+        due.ifPresent(route -> run(turn, route));
+        return NextTurn.atOnceIf(due.isPresent());
+    }
+
+    private void run(Turn turn, Route route) {
+        OrganisationId organisation = turn.organisation();
         try {
-            long workAt = context.run(
-                    organisation, route, kind -> work.run(context.withSecrets(organisation, route), kind, clock));
+            long workAt =
+                    context.run(organisation, route, kind -> work.run(context.withSecrets(organisation, route), kind));
             end(
                     organisation,
                     route,
@@ -59,7 +67,7 @@ public class RunningRoutes {
         } catch (RouteFailure e) {
             fail(organisation, route, e.fault());
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, route + " of organisation " + organisation + " failed; will retry", e);
+            turn.failed(route.toString(), e);
             fail(organisation, route, RouteFault.of("routes.unexpected"));
         }
     }
@@ -68,7 +76,7 @@ public class RunningRoutes {
         end(
                 organisation,
                 route,
-                RoutePauses.afterFailure(clock.millis(), route.state().failures()),
+                RoutePauses.AFTER_FAILURE.retryAt(clock.millis(), route.state().failures()),
                 List.of(why));
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.route.RouteFolders;
-import com.jitrace.app.exchange.route.run.RouteLoop;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Body;
@@ -40,15 +40,10 @@ record TestRoute(ApiClient owner, String id, String name) implements AutoCloseab
 
     /** Does what the threads of routes do in the product. */
     static void runDue() {
-        try {
-            for (int turn = 0; APPLICATION.the(RouteLoop.class).turn(0); turn++) {
-                assertThat(turn).as("runs without a pause").isLessThan(TURNS_MAX);
-            }
-            APPLICATION.deliverEvents();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted at a route", e);
+        for (int turn = 0; APPLICATION.takeTurn(WorkKind.ROUTES); turn++) {
+            assertThat(turn).as("runs without a pause").isLessThan(TURNS_MAX);
         }
+        APPLICATION.deliverEvents();
     }
 
     /** Lets time pass, and runs what the schedules say. */

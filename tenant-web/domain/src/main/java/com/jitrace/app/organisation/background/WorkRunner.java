@@ -1,0 +1,145 @@
+package com.jitrace.app.organisation.background;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Gives each kind of {@link BackgroundWork} its threads, and lets the organisations that have work take turns on them. */
+@ApplicationScoped
+public class WorkRunner implements BackgroundWorker {
+    /** Stands for the organisation in periodic work. */
+    public static final OrganisationId INSTALLATION = new OrganisationId("0".repeat(32));
+
+    private static final NextTurn NEXT_PERIOD = NextTurn.after(Duration.ofSeconds(3));
+
+    private final Instance<BackgroundWork> beans;
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Map<WorkKind, BackgroundWork> work = new ConcurrentHashMap<>();
+    private final Map<WorkKind, TurnQueue> queues = new EnumMap<>(WorkKind.class);
+    private final Map<OrganisationId, OrganisationId> payingBrands =
+            new ConcurrentHashMap<>(Map.of(INSTALLATION, INSTALLATION));
+    private volatile boolean stopping;
+
+    @Inject
+    WorkRunner(@Any Instance<BackgroundWork> beans, Databases databases, Organisations organisations, Clock clock) {
+        this.beans = beans;
+        this.databases = databases;
+        this.organisations = organisations;
+        for (WorkKind kind : WorkKind.values()) {
+            queues.put(kind, new TurnQueue(kind, one -> payingBrands.getOrDefault(one, one), clock));
+        }
+    }
+
+    /** Asks for a turn. It does not block and costs no statement. */
+    public void wake(WorkKind kind, OrganisationId organisation) {
+        queue(kind).wake(organisation);
+    }
+
+    /** The same for the organisation of the open transaction, once that is committed. */
+    public void wakeAfterCommit(WorkKind kind) {
+        OrganisationId organisation = databases.workingFor();
+        databases.afterCommit(() -> wake(kind, organisation));
+    }
+
+    /** Ends all pauses of this kind. */
+    public void wakeParked(WorkKind kind) {
+        queue(kind).wakeParked();
+    }
+
+    public WorkMetrics metrics(WorkKind kind) {
+        return queue(kind).metrics();
+    }
+
+    /** Whether the application stops, so that a failure says nothing about the work. */
+    public boolean isStopping() {
+        return stopping;
+    }
+
+    @Override
+    public void start(Threads threads) {
+        for (WorkKind kind : WorkKind.values()) {
+            // a missing bean shall fail the start, not a thread
+            workOf(kind);
+            threads.start(kind.label(), kind.threads(), () -> serve(kind));
+            if (kind.isPeriodic()) {
+                wake(kind, INSTALLATION);
+            }
+        }
+    }
+
+    @Override
+    public void stop() {
+        stopping = true;
+    }
+
+    private void serve(WorkKind kind) {
+        try {
+            while (!stopping && !Thread.currentThread().isInterrupted()) {
+                run(kind, queue(kind).take());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Takes the next turn on this thread; empty if none is due. */
+    public Optional<NextTurn> runNext(WorkKind kind) {
+        return queue(kind).poll().map(turn -> run(kind, turn));
+    }
+
+    private NextTurn run(WorkKind kind, Turn turn) {
+        Optional<NextTurn> next = Optional.empty();
+        try {
+            next = Optional.of(
+                    learnsOfPayingBrand(turn.organisation())
+                            ? NextTurn.AT_ONCE
+                            : workOf(kind).takeTurn(turn));
+        } catch (RuntimeException e) {
+            turn.failed("background work (" + kind.label() + ")", e);
+        } finally {
+            if (kind.isPeriodic()) {
+                queue(kind).end(turn, NEXT_PERIOD);
+            } else if (next.isPresent()) {
+                queue(kind).end(turn, next.get());
+            } else {
+                queue(kind).endInFailure(turn);
+            }
+        }
+        return next.orElse(NextTurn.WHEN_WOKEN);
+    }
+
+    /** True when the organisation turns out to be a brand's partner. It must then queue again, within that brand's share. */
+    private boolean learnsOfPayingBrand(OrganisationId organisation) {
+        if (payingBrands.containsKey(organisation)) {
+            return false;
+        }
+        Optional<OrganisationId> brand = organisations.payingBrand(organisation);
+        brand.ifPresent(found -> payingBrands.put(organisation, found));
+        return brand.isPresent() && !brand.get().equals(organisation);
+    }
+
+    private BackgroundWork workOf(WorkKind kind) {
+        return work.computeIfAbsent(
+                kind,
+                wanted -> beans.stream()
+                        .filter(bean -> bean.kind() == wanted)
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalStateException("no bean does the background work " + wanted)));
+    }
+
+    private TurnQueue queue(WorkKind kind) {
+        return Objects.requireNonNull(queues.get(kind));
+    }
+}
