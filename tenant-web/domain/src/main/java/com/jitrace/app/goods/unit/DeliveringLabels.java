@@ -23,6 +23,11 @@ public class DeliveringLabels implements PreSubmitDelivery {
     }
 
     @Override
+    public boolean concerns(Statement statement) {
+        return statement instanceof Ship ship && ship.goods() instanceof Goods.OfUnit;
+    }
+
+    @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
         Map<String, List<String>> unitsByAddressee = new LinkedHashMap<>();
         for (Statement statement : statements) {

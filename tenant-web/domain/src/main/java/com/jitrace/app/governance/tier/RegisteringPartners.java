@@ -38,6 +38,11 @@ class RegisteringPartners implements PreSubmitDelivery {
     }
 
     @Override
+    public boolean concerns(Statement statement) {
+        return statement instanceof Admit;
+    }
+
+    @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
         for (Statement statement : statements) {
             if (statement instanceof Admit admission) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.background;
 
-import java.util.logging.Level;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** One organisation's use of a thread. Its whole time is charged to the paying brand, also beyond the budget. */

@@ -53,6 +53,11 @@ public class DeliveringRecords implements PreSubmitDelivery {
     }
 
     @Override
+    public boolean concerns(Statement statement) {
+        return statement instanceof Ship;
+    }
+
+    @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
         for (Statement statement : statements) {
             if (statement instanceof Ship ship) {

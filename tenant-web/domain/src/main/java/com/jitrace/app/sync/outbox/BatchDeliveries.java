@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -9,48 +10,115 @@ import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Entry;
 import com.jitrace.chain.entry.Event;
 import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Ship;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Brings other organisations what a batch refers to, before it is submitted: the openings of its commitments, and each {@link PreSubmitDelivery}. */
 @ApplicationScoped
 class BatchDeliveries {
+    sealed interface Readiness {}
+
+    record Ready(SignedBatch batch) implements Readiness {}
+
+    /** Later batches may overtake it. */
+    record Parked() implements Readiness {}
+
+    /** It is no longer open, or no more batches can be parked. */
+    record Blocked() implements Readiness {}
+
     private record Parcel(
             SignedBatch batch, List<Statement> statements, OrganisationId tenant, List<Opening> openings) {}
 
+    private final Map<OrganisationId, ParkedBatches> outboxes = new ConcurrentHashMap<>();
     private final Databases databases;
     private final List<PreSubmitDelivery> enclosures;
+    private final BackgroundExecutor background;
+    private final Clock clock;
 
     @Inject
-    BatchDeliveries(Databases databases, @Any Instance<PreSubmitDelivery> enclosures) {
+    BatchDeliveries(
+            Databases databases,
+            @Any Instance<PreSubmitDelivery> enclosures,
+            BackgroundExecutor background,
+            Clock clock) {
         this.databases = databases;
         this.enclosures = enclosures.stream().toList();
+        this.background = background;
+        this.clock = clock;
     }
 
-    /** Returns the batch, ready to be submitted; empty when it is no longer open. Repeatable. */
-    Optional<SignedBatch> deliver(OrganisationId from, OpenRows.Head head) {
+    /** Retries what is due, and returns when each batch that stays parked was accepted, by its first row. */
+    Map<Long, Long> retryParked(OrganisationId from) {
+        ParkedBatches parked = parkedOf(from);
+        parked.retry(background);
+        return parked.openSinceByRow();
+    }
+
+    int parkedBatches() {
+        return outboxes.values().stream().mapToInt(ParkedBatches::count).sum();
+    }
+
+    private ParkedBatches parkedOf(OrganisationId from) {
+        return outboxes.computeIfAbsent(from, first -> new ParkedBatches());
+    }
+
+    /** Repeatable. Call it for the batches of an outbox in their order. */
+    Readiness deliver(OrganisationId from, OpenRows.Head head) {
         Optional<Parcel> found = databases.read(
                 from,
                 session ->
                         new OpenRows(session).bytes(head).map(batch -> parcel(session, from, head.partyId(), batch)));
-        found.ifPresent(parcel -> {
-            if (!parcel.openings().isEmpty()) {
-                databases.of(parcel.tenant(), session -> {
-                    Opening.insertMissing(session, parcel.openings());
-                    return true;
-                });
-            }
-            enclosures.forEach(enclosure -> enclosure.deliver(from, parcel.tenant(), parcel.statements()));
-        });
-        return found.map(Parcel::batch);
+        return found.map(parcel -> deliverOrPark(from, head, parcel)).orElseGet(Blocked::new);
+    }
+
+    private Readiness deliverOrPark(OrganisationId from, OpenRows.Head head, Parcel parcel) {
+        ParkedBatches parked = parkedOf(from);
+        Supplier<Footprint> footprint =
+                () -> databases.read(from, session -> Footprint.of(session, parcel.statements()));
+        RetriedDelivery delivery = new RetriedDelivery(from, head, () -> copy(from, parcel), clock);
+        if (!parked.holdUp(footprint)
+                && (!needsDelivery(parcel) || parked.deliver(destination(parcel), delivery, background))) {
+            return new Ready(parcel.batch());
+        }
+        return parked.park(head, footprint.get()) ? new Parked() : new Blocked();
+    }
+
+    private boolean needsDelivery(Parcel parcel) {
+        return !parcel.openings().isEmpty()
+                || enclosures.stream()
+                        .anyMatch(enclosure -> parcel.statements().stream().anyMatch(enclosure::concerns));
+    }
+
+    private static ParkedBatches.Destination destination(Parcel parcel) {
+        return new ParkedBatches.Destination(
+                parcel.tenant(),
+                parcel.statements().stream()
+                        .flatMap(statement -> statement instanceof Ship ship ? Stream.of(ship.to()) : Stream.empty())
+                        .collect(Collectors.toSet()));
+    }
+
+    private void copy(OrganisationId from, Parcel parcel) {
+        if (!parcel.openings().isEmpty()) {
+            databases.of(parcel.tenant(), session -> {
+                Opening.insertMissing(session, parcel.openings());
+                return true;
+            });
+        }
+        enclosures.forEach(enclosure -> enclosure.deliver(from, parcel.tenant(), parcel.statements()));
     }
 
     private static Parcel parcel(Session session, OrganisationId from, String party, SignedBatch batch) {

@@ -10,6 +10,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.hibernate.Session;
 
@@ -88,10 +89,11 @@ record OpenRows(Session session) {
     }
 
     /** Oldest first. */
-    List<Head> heads(int rowsMax) {
+    List<Head> heads(Set<Long> except, int rowsMax) {
         return Sql.of(
                         "SELECT id, party_id, COALESCE(batch_id, ''), state = 'SUBMITTED', not_after, sold_ref <> '', GREATEST(created_at, resumed_at)"
-                                + OPEN + " AND first_entry = 0 ORDER BY id LIMIT ?",
+                                + OPEN + " AND ? ORDER BY id LIMIT ?",
+                        Sql.of("first_entry = 0").andIf(!except.isEmpty(), "id NOT IN (?)", except),
                         rowsMax)
                 .list(
                         session,

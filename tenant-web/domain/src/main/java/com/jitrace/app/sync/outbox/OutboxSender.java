@@ -8,6 +8,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Signs and submits the open rows of an outbox, as far as no other web node does. Rows become final in the projection. */
@@ -21,6 +22,7 @@ public class OutboxSender {
     private final Databases databases;
     private final SigningBatches signing;
     private final SubmittingBatches submitting;
+    private final BatchDeliveries deliveries;
     private final Clock clock;
     private final SendLease turn;
 
@@ -28,10 +30,17 @@ public class OutboxSender {
     private final Map<OrganisationId, Long> waitingSince = new ConcurrentHashMap<>();
 
     @Inject
-    OutboxSender(Databases databases, SigningBatches signing, SubmittingBatches submitting, WebNode node, Clock clock) {
+    OutboxSender(
+            Databases databases,
+            SigningBatches signing,
+            SubmittingBatches submitting,
+            BatchDeliveries deliveries,
+            WebNode node,
+            Clock clock) {
         this.databases = databases;
         this.signing = signing;
         this.submitting = submitting;
+        this.deliveries = deliveries;
         this.clock = clock;
         this.turn = new SendLease(databases, node, clock);
     }
@@ -41,16 +50,19 @@ public class OutboxSender {
      * caller should then call again soon.
      */
     public boolean round(OrganisationId organisation) {
-        List<OpenRows.Head> open = databases.read(organisation, session -> new OpenRows(session).heads(ROWS_PER_ROUND));
-        if (open.isEmpty()) {
+        Map<Long, Long> parked = deliveries.retryParked(organisation);
+        List<OpenRows.Head> open =
+                databases.read(organisation, session -> new OpenRows(session).heads(parked.keySet(), ROWS_PER_ROUND));
+        if (open.isEmpty() && parked.isEmpty()) {
             waitingSince.remove(organisation);
             turn.over(organisation);
             return false;
         }
-        waitingSince.put(organisation, open.getFirst().openSince());
+        long oldest = open.isEmpty() ? clock.millis() : open.getFirst().openSince();
+        waitingSince.put(organisation, parked.values().stream().reduce(oldest, Math::min));
         if (turn.take(organisation)) {
             List<Long> unsigned = unsigned(open);
-            submitting.submit(organisation, unsigned.isEmpty() ? open : sign(organisation, unsigned));
+            submitting.submit(organisation, unsigned.isEmpty() ? open : sign(organisation, unsigned, parked.keySet()));
         }
         return true;
     }
@@ -65,14 +77,19 @@ public class OutboxSender {
     }
 
     /** Returns the open rows as they are afterwards. */
-    private List<OpenRows.Head> sign(OrganisationId organisation, List<Long> unsigned) {
+    private List<OpenRows.Head> sign(OrganisationId organisation, List<Long> unsigned, Set<Long> parked) {
         return databases.of(organisation, session -> {
             OpenRows rows = new OpenRows(session);
             if (turn.stillOurs(session)) {
                 signing.signTogether(session, organisation, rows.unsigned(unsigned));
             }
-            return rows.heads(ROWS_PER_ROUND);
+            return rows.heads(parked, ROWS_PER_ROUND);
         });
+    }
+
+    /** The number of batches that wait for another organisation's database, or for a batch that does. */
+    public int parkedBatches() {
+        return deliveries.parkedBatches();
     }
 
     /** How long the oldest statement that the last rounds saw has waited to be final in its read model; 0 if none waits. */

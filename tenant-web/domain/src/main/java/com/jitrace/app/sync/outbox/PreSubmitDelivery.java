@@ -6,8 +6,11 @@ import java.util.List;
 
 /** Delivers data to other organisations before the statement that refers to it is submitted, for example the records of shipped parts. */
 public interface PreSubmitDelivery {
+    /** Whether there may be something to deliver for this statement. Other statements never wait for this delivery. */
+    boolean concerns(Statement statement);
+
     /**
-     * Called before every attempt to submit, outside any transaction, so it must be repeatable. An exception holds the statements back until a later
+     * Called before every attempt to submit, outside any transaction, so it must be repeatable. An exception parks the statements until a later
      * call succeeds.
      *
      * @param from organisation whose outbox has the statements

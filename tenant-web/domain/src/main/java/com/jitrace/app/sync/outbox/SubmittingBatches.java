@@ -22,6 +22,10 @@ class SubmittingBatches {
     private enum Step {
         SETTLED,
         UNDECIDED,
+        /** It waits for another database; rows that do not depend on it go on. */
+        PARKED,
+        /** It must be signed again before the rows after it go on. */
+        EXPIRED,
         /** The rows after it must wait for the next round. */
         BLOCKED
     }
@@ -53,10 +57,28 @@ class SubmittingBatches {
             Step step = step(organisation, batch);
             if (step == Step.BLOCKED) {
                 return;
+            } else if (step == Step.EXPIRED) {
+                unsignExpired(organisation, open);
+                return;
             } else if (step == Step.UNDECIDED && batch.onlySells()) {
                 undecidedSales.add(batch.batchId());
             }
         }
+    }
+
+    /** All in one round, because parked batches expire together, and a recall would wait a round for each. */
+    private void unsignExpired(OrganisationId organisation, List<OpenRows.Head> open) {
+        long chainTime = chain.head().time();
+        open.stream()
+                .filter(batch -> batch.isSigned() && chainTime > batch.notAfter())
+                .filter(batch -> wasNotTaken(chain.outcome(batch.batchId())))
+                .forEach(batch -> settling.expired(organisation, batch));
+    }
+
+    private static boolean wasNotTaken(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused
+                ? !isForGood(refused.refusal())
+                : !(outcome instanceof Outcome.Final || outcome instanceof Outcome.Waiting);
     }
 
     private boolean isAnyShared(OrganisationId organisation, List<String> batchIds) {
@@ -75,14 +97,14 @@ class SubmittingBatches {
             return refuse(organisation, batch, refused.refusal());
         } else if (outcome instanceof Outcome.Waiting && batch.submitted()) {
             return Step.UNDECIDED;
-        } else if (expired && !(outcome instanceof Outcome.Waiting)) {
-            settling.expired(organisation, batch);
-            return Step.BLOCKED;
+        } else if (expired && wasNotTaken(outcome)) {
+            return Step.EXPIRED;
         }
-        return deliveries
-                .deliver(organisation, batch)
-                .map(bytes -> submit(organisation, batch, bytes))
-                .orElse(Step.BLOCKED);
+        return switch (deliveries.deliver(organisation, batch)) {
+            case BatchDeliveries.Ready(SignedBatch bytes) -> submit(organisation, batch, bytes);
+            case BatchDeliveries.Parked() -> Step.PARKED;
+            case BatchDeliveries.Blocked() -> Step.BLOCKED;
+        };
     }
 
     private Step submit(OrganisationId organisation, OpenRows.Head batch, SignedBatch bytes) {

@@ -50,6 +50,7 @@ class OutboxSenderTest {
                 databases,
                 application.the(SigningBatches.class),
                 application.the(SubmittingBatches.class),
+                application.the(BatchDeliveries.class),
                 application.the(WebNode.class),
                 application.clock());
         fresh.round(brand.id());

@@ -25,6 +25,7 @@ final class TestSenders {
                 databases,
                 signing,
                 new SubmittingBatches(databases, chain, application.the(BatchDeliveries.class), settling),
+                application.the(BatchDeliveries.class),
                 node,
                 clock);
     }

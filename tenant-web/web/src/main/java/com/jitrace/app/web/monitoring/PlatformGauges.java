@@ -97,6 +97,11 @@ class PlatformGauges implements Measures {
                 "jitrace_jobs_waiting",
                 "Organisations with waiting jobs",
                 () -> runner.metrics(WorkKind.JOBS).waiting());
+        number(
+                registry,
+                "jitrace_outbox_parked",
+                "Batches that wait for another organisation's database",
+                outbox::parkedBatches);
         number(registry, "jitrace_database_connections", "Database connections in use", TenantConnectionProvider::lent);
     }
 

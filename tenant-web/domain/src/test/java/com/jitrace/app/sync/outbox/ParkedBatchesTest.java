@@ -1,0 +1,136 @@
+package com.jitrace.app.sync.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.testing.DatabaseOutage;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+class ParkedBatchesTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final String ID = "1".repeat(32);
+    private static final Details NO_DETAILS =
+            new Details(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    private final TestChannel wine = TestChannel.of("Parked");
+    private final Databases databases = APPLICATION.the(Databases.class);
+    private final RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
+
+    @Test
+    void aReturnWaitsForItsParkedSaleAndOtherGoodsPass() throws SQLException {
+        wine.ship(wine.items(0, 1));
+        wine.receive(wine.items(0, 0));
+        List<Long> rows = Stream.<MovementCommand>of(
+                        new SellGoods(wine.items(0, 0), new PlaceInput("DE-HH", "Hamburg")),
+                        new ReturnGoods(wine.items(0, 0), Optional.empty()),
+                        new ReceiveGoods(wine.items(1, 1), Optional.empty()))
+                .map(command -> ((Recorded.Waiting) wine.asShop(() -> movements.record(command)))
+                        .outboxIds()
+                        .getFirst())
+                .toList();
+
+        try (DatabaseOutage outage = new DatabaseOutage(wine.brand().id())) {
+            APPLICATION.the(OutboxSender.class).round(wine.shop().id());
+            APPLICATION.certify();
+            APPLICATION.the(Projector.class).follow(wine.shop().id());
+
+            assertThat(rows).map(this::stateAtShop).containsExactly("WAITING", "WAITING", "FINAL");
+            assertThat(APPLICATION.the(OutboxSender.class).parkedBatches()).isEqualTo(2);
+        } finally {
+            // longer than their signatures are valid
+            APPLICATION.clock().move(Duration.ofMinutes(6));
+            APPLICATION.settle();
+        }
+        assertThat(rows).map(this::stateAtShop).containsOnly("FINAL");
+    }
+
+    @Test
+    void aBatchDependsOnThoseAboutItsGoodsAndOnThoseThatCreateWhatItNames() {
+        TestChannel.certified(wine.asBrand(() -> movements.record(
+                new PackGoods(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()))));
+        String unit = databases
+                .read(wine.brand().id(), Sql.of("SELECT MAX(unit) FROM rm_run WHERE ref = ?", wine.ref())::texts)
+                .getFirst();
+        Footprint shipment = footprint(new Ship(Goods.unit(unit), ID, Optional.empty(), NO_DETAILS));
+        Footprint recallOfLot = footprint(new Recall(new Scope.OfLot(ID), Optional.empty(), Optional.empty()));
+
+        assertThat(shipmentOf(5).dependsOn(shipment)).isTrue();
+        assertThat(shipmentOf(6).dependsOn(shipment)).isFalse();
+        assertThat(footprint(new Recall(new Scope.OfUnit(unit), Optional.empty(), Optional.empty()))
+                        .dependsOn(shipment))
+                .isFalse();
+        assertThat(recallOfLot.dependsOn(footprint(new Lot(ID, wine.product(), Optional.empty()))))
+                .isTrue();
+        assertThat(footprint(new Lift(new Scope.OfLot(ID), Optional.empty(), Optional.empty()))
+                        .dependsOn(recallOfLot))
+                .isTrue();
+    }
+
+    @Test
+    void aDeliveryThatHangsIsLeftRunningAndNotRepeated() {
+        ParkedBatches parked = new ParkedBatches();
+        ParkedBatches.Destination destination =
+                new ParkedBatches.Destination(wine.brand().id(), Set.of(ID));
+        OpenRows.Head batch = new OpenRows.Head(7, ID, "batch", false, 0, false, 0);
+        RetriedDelivery delivery = new RetriedDelivery(wine.brand().id(), batch, () -> {}, APPLICATION.clock());
+        List<Runnable> hanging = new ArrayList<>();
+
+        assertThat(parked.deliver(destination, delivery, hanging::add)).isFalse();
+        parked.park(batch, new Footprint());
+        parked.retry(hanging::add);
+        assertThat(parked.count()).isOne();
+
+        hanging.removeFirst().run();
+        parked.retry(hanging::add);
+        assertThat(parked.count()).isZero();
+        assertThat(parked.deliver(destination, delivery, hanging::add)).isTrue();
+        assertThat(hanging).isEmpty();
+    }
+
+    private Footprint shipmentOf(int item) {
+        return footprint(new Ship(Goods.items(wine.ref(), Ranges.of(item, item)), ID, Optional.empty(), NO_DETAILS));
+    }
+
+    private Footprint footprint(Statement statement) {
+        return databases.read(wine.brand().id(), session -> Footprint.of(session, List.of(statement)));
+    }
+
+    private String stateAtShop(long row) {
+        return APPLICATION
+                .the(Outbox.class)
+                .find(wine.shop().id(), row)
+                .orElseThrow()
+                .state()
+                .name();
+    }
+}
