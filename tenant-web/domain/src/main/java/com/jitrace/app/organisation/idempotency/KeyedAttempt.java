@@ -11,7 +11,8 @@ import org.hibernate.exception.ConstraintViolationException;
 
 /**
  * The work for a new idempotency key, on one thread. Its change is committed by {@link #finish}, in one transaction with key and answer, so a crash
- * leaves all three or none. Closing it without an answer rolls the change back and leaves the key free.
+ * leaves all three or none. Closing it without an answer rolls the change back and leaves the key free, unless a part of the work
+ * is committed already.
  */
 public final class KeyedAttempt implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(KeyedAttempt.class.getName());
@@ -85,7 +86,7 @@ public final class KeyedAttempt implements AutoCloseable {
     public void close() {
         try {
             commit.close();
-            if (!finished && commit.isMarked()) {
+            if (!finished && commit.isMarked() && !commit.hasCommittedWork()) {
                 databases.of(request.organisation(), session -> {
                     new KeyRows(session).deleteUnanswered(request);
                     return true;

@@ -262,6 +262,7 @@ public class Databases {
                 } else if (!late.isMarked()) {
                     return new NeedsMarker<>(late);
                 }
+                late.noteCommitOfWork();
             }
             open.commit();
             return new Committed<>(result, open);

@@ -19,6 +19,7 @@ public final class LateCommit implements AutoCloseable {
     private final Consumer<Session> marker;
     private @Nullable Transaction held;
     private boolean marked;
+    private boolean workCommitted;
 
     LateCommit(Databases databases, OrganisationId organisation, Consumer<Session> marker) {
         this.databases = databases;
@@ -29,6 +30,15 @@ public final class LateCommit implements AutoCloseable {
     /** Whether the marker was committed. */
     public boolean isMarked() {
         return marked;
+    }
+
+    /** Whether a part of the work was committed before {@link #commit}, or may have been. */
+    public boolean hasCommittedWork() {
+        return workCommitted;
+    }
+
+    void noteCommitOfWork() {
+        workCommitted = true;
     }
 
     /** Commits the held change together with this one, or this one alone if none is held. Later transactions commit as usual. */
@@ -65,6 +75,7 @@ public final class LateCommit implements AutoCloseable {
     /** Commits the held change with the marker. An action after the commit may make a change that is held and committed in its turn. */
     public void commitEarly() {
         while (held != null) {
+            noteCommitOfWork();
             Transaction committed = commitHeld(marked ? session -> {} : marker);
             marked = true;
             committed.runActionsAfterCommit();

@@ -97,6 +97,20 @@ class IdempotencyKeysTest {
         assertThat(keys.open(request)).isInstanceOf(KeyState.Answered.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anErrorAfterACommitDoesNotFreeTheKey(boolean inAnotherDatabase) {
+        OrganisationId changed = inAnotherDatabase ? OTHER : BRAND;
+        try (KeyedAttempt failing = begin(keys, request)) {
+            work(changed);
+            assertThat(worked(changed)).isOne();
+            failing.abandon();
+        }
+        APPLICATION.clock().move(IdempotencyKeys.RUNNING_MAX);
+
+        assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new KeyState.Interrupted());
+    }
+
     @Test
     void aKeyBelongsToOneRequestOfOneAccountAndDiffersInCase() {
         answer(keys, request);

@@ -51,7 +51,7 @@ public class Idempotency implements Filter {
             422,
             "IDEMPOTENCY_INTERRUPTED",
             "The first request was interrupted",
-            "The server stopped during the first request with this key, and it may be done. Check whether it is; if not, send it with a new key.");
+            "The server stopped or failed during the first request with this key, and it may be done. Check whether it is; if not, send it with a new key.");
 
     private final IdempotencyKeys keys;
     private final CurrentUser currentUser;
