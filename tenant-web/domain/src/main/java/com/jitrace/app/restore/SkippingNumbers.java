@@ -1,6 +1,8 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.exchange.route.RouteRows;
 import com.jitrace.app.organisation.event.EventLog;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Provisioning;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,19 +21,27 @@ class SkippingNumbers {
     /** People read the numbers of cases, so they are kept shorter. */
     private static final long MILLIS_PER_CASE_MIN = 1_000;
 
+    private static final long MILLIS_PER_FILE_MIN = 1_000;
+
     private final Provisioning provisioning;
     private final EventLog events;
+    private final Databases databases;
 
     @Inject
-    SkippingNumbers(Provisioning provisioning, EventLog events) {
+    SkippingNumbers(Provisioning provisioning, EventLog events, Databases databases) {
         this.provisioning = provisioning;
         this.events = events;
+        this.databases = databases;
     }
 
     void skip(OrganisationId organisation, long restoredAt) {
         long next = restoredAt * NUMBERS_PER_MILLI_MAX;
         // comes first, because it migrates the database of an older backup
         events.skipTo(organisation, next);
+        databases.of(organisation, session -> {
+            new RouteRows(session).skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
+            return true;
+        });
         provisioning.raiseNextIds(
                 organisation,
                 Map.of(

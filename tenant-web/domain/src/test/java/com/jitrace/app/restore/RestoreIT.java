@@ -31,6 +31,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.signon.FakeProvider;
@@ -224,6 +226,31 @@ class RestoreIT {
                         brand.id().value())::texts))
                 .isEmpty();
         assertThat(asAdmin(ending::readEnd)).isGreaterThan(end);
+    }
+
+    @Test
+    void noNameOfAnOutgoingFileIsUsedTwice() throws Exception {
+        ManagingRoutes routes = APPLICATION.the(ManagingRoutes.class);
+        asAdmin(() -> APPLICATION
+                .the(SavingRoutes.class)
+                .save(
+                        "",
+                        new RouteForm(
+                                "Stock", "tables-out", "FOLDER", "", 5, Map.of("table", "stock", "format", "csv"))));
+        String route = asAdmin(routes::all).getFirst().id();
+        brand.codes(brand.product("In stock"), 2);
+        List<String> dump = dump(database(brand.id()), "route");
+        for (int round = 0; round < 2; round++) {
+            APPLICATION.the(WorkRunner.class).wake(WorkKind.ROUTES, brand.id());
+            while (APPLICATION.takeTurn(WorkKind.ROUTES)) {
+                APPLICATION.deliverEvents();
+            }
+            run(dump);
+            restore(true, Optional.empty());
+        }
+
+        assertThat(column("SELECT DISTINCT name FROM route_receipt")).hasSize(2);
+        asAdmin(() -> routes.delete(route));
     }
 
     @Test

@@ -85,6 +85,19 @@ public record RouteRows(Session session) {
                 });
     }
 
+    /** Gives the next outgoing file of each route at least this number. */
+    public void skipFileNumbersTo(long number) {
+        Sql.of("UPDATE route SET file_number_min = GREATEST(file_number_min, ?)", number)
+                .execute(session);
+    }
+
+    public long fileNumberAfter(String id, long last) {
+        return Math.max(
+                last + 1,
+                Sql.of("SELECT MAX(file_number_min) FROM route WHERE id = ?", id)
+                        .number(session));
+    }
+
     /** Fails if another web node has taken the route over. */
     public void keepProgress(Route leased, String progress) {
         if (Sql.of("SELECT id FROM route WHERE ? FOR UPDATE", isHeld(leased))

@@ -90,7 +90,8 @@ class ServingSubscriptions implements EpcisTask {
                         session,
                         organisation,
                         due.id(),
-                        due.cursor() + "-" + found.cursor() + "-" + due.at(),
+                        // with the time, because a restore gives the same cursors to other events
+                        due.cursor() + "-" + found.cursor() + "-" + due.at() + "-" + now,
                         new DocumentWriter(Syntax.JSON, false, now).results(due.name(), due.id(), events));
         long next = found.complete() && due.definition().get("schedule") instanceof JsonObject schedule
                 ? new QuerySchedule(schedule).next(now)

@@ -28,7 +28,7 @@ public class SendingFiles {
 
     private static final String MANIFEST = ".manifest.json";
 
-    /** @param files how many the route has made */
+    /** @param files the number of the route's last file */
     public record ExportProgress(long files, String cursor) {}
 
     private final UnitOfWork unitOfWork;
@@ -59,7 +59,7 @@ public class SendingFiles {
                 : RouteJson.read(route.state().progress(), ExportProgress.class);
         Optional<OutgoingFile.Next> next = left.isPresent() ? Optional.empty() : next(route, kind, progress.cursor());
         Optional<OutgoingFile> file =
-                next.map(one -> keep(route, one, progress.files() + 1)).or(() -> left);
+                next.map(one -> keep(route, one, progress.files())).or(() -> left);
         places.open(route, files -> write(files, file));
         file.ifPresent(sent -> noteSent(route, sent));
         return next.map(OutgoingFile.Next::more).orElse(left.isPresent());
@@ -82,8 +82,9 @@ public class SendingFiles {
         return true;
     }
 
-    private OutgoingFile keep(Route route, OutgoingFile.Next next, long number) {
+    private OutgoingFile keep(Route route, OutgoingFile.Next next, long last) {
         return unitOfWork.inOwnDatabase(session -> {
+            long number = new RouteRows(session).fileNumberAfter(route.id(), last);
             // the route's id keeps apart the files of two routes to one folder
             String name =
                     next.file().name().replace(".", String.format(Locale.ROOT, "-%.8s-%08d.", route.id(), number));
