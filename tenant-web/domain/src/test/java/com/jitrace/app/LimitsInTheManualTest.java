@@ -103,7 +103,9 @@ class LimitsInTheManualTest {
                 "docs/protect/cases.md; | reports closed at once | {consumer.report.HandlingReports.CLOSED_REPORTS_MAX} |",
                 "docs/protect/cases.md; {channel.evidence.EvidenceChoice.REPORTS_MAX} reports, {channel.evidence.MakingEvidence.PROOFS_MAX} proofs",
                 "docs/trace/movements.md; | cases released and packed in one step | {goods.packing.PackingIntoCases.CASES_MAX} |",
-                "docs/trace/trade.md; | {governance.PartnerRequests.PARTNERS_MAX} | | partners in a file | {governance.tier.AdmittingByFile.ROWS_MAX} |",
+                "docs/trace/trade.md; first tier | {governance.PartnerQuota.PARTNERS_OF_DISTRIBUTOR_MAX} |",
+                "docs/integrate/epcis.md; | {exchange.epcis.capture.PartnerStorage.CHARACTERS_MAX} characters",
+                "docs/trace/trade.md; | {governance.PartnerQuota.PARTNERS_MAX} | | partners in a file | {governance.tier.AdmittingByFile.ROWS_MAX} |",
                 "docs/trace/trade.md; | {organisation.site.ManagingSites.SITES_MAX} | | sites in a file | {organisation.site.ManagingSites.FILE_ROWS_MAX} |",
                 "docs/trace/trade.md; | lots in a file | {goods.lot.DatingLots.ROWS_MAX} |",
                 "docs/integrate/inputs.md; | movements | {goods.fileimport.ImportFile.ROWS_MAX} | {goods.fileimport.ImportFile.COLUMNS_MAX} |"

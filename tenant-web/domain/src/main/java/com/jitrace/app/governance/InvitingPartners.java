@@ -82,6 +82,12 @@ public class InvitingPartners {
 
     /** Asks the operators to admit an existing organisation, which told the brand its reference. */
     public Outcome inviteKnown(String reference) {
+        Optional<String> fault = unitOfWork.inOwnDatabase(Suspension::isInForce)
+                ? Optional.of(Suspension.REFUSAL)
+                : requests.againstNumber(unitOfWork.user().organisation());
+        if (fault.isPresent()) {
+            return new NotInvited(fault.get());
+        }
         Optional<Organisation> partner = requests.byReference(reference);
         if (partner.isEmpty()) {
             return new NotInvited("partners.reference-unknown");

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.account.SignedIn;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -25,18 +26,20 @@ public class PartnerRequest {
     @Enumerated(EnumType.STRING)
     private State state;
 
+    private String askedBy;
     private String createdBy;
     private long createdAt;
 
     @SuppressWarnings("NullAway.Init")
     protected PartnerRequest() {}
 
-    PartnerRequest(String id, String brandId, String partnerId, String createdBy, long createdAt) {
+    PartnerRequest(String id, String brandId, String partnerId, SignedIn asker, long createdAt) {
         this.id = id;
         this.brandId = brandId;
         this.partnerId = partnerId;
         this.state = State.OPEN;
-        this.createdBy = createdBy;
+        this.askedBy = asker.organisationId();
+        this.createdBy = asker.accountId();
         this.createdAt = createdAt;
     }
 
@@ -54,6 +57,11 @@ public class PartnerRequest {
 
     State state() {
         return state;
+    }
+
+    /** The brand or the distributor that asked. */
+    String askedBy() {
+        return askedBy.isEmpty() ? brandId : askedBy;
     }
 
     String createdBy() {

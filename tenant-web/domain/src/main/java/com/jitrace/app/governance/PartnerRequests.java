@@ -19,7 +19,6 @@ import java.util.Set;
  */
 @ApplicationScoped
 public class PartnerRequests {
-    private static final int PARTNERS_MAX = 500;
 
     /** @param token of the link for its first account */
     public record Created(Organisation organisation, String token) {}
@@ -28,13 +27,20 @@ public class PartnerRequests {
     private final Organisations organisations;
     private final Invitations invitations;
     private final Applying applying;
+    private final PartnerQuota quota;
 
     @Inject
-    PartnerRequests(UnitOfWork unitOfWork, Organisations organisations, Invitations invitations, Applying applying) {
+    PartnerRequests(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Invitations invitations,
+            Applying applying,
+            PartnerQuota quota) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.invitations = invitations;
         this.applying = applying;
+        this.quota = quota;
     }
 
     /** The key of a text that says why the brand cannot get a new partner of this name. */
@@ -44,9 +50,12 @@ public class PartnerRequests {
         } else if (applying.isTaken(name)) {
             return Optional.of("apply.name-taken");
         }
-        long asked = unitOfWork.inControlDatabase(
-                Sql.of("SELECT COUNT(*) FROM partner_request WHERE brand_id = ?", brand.value())::number);
-        return asked >= PARTNERS_MAX ? Optional.of("partners.too-many") : Optional.empty();
+        return againstNumber(brand);
+    }
+
+    /** The same for any further partner, also an existing organisation. */
+    public Optional<String> againstNumber(OrganisationId brand) {
+        return quota.refusal(brand);
     }
 
     public Optional<String> againstLogin(String login) {
@@ -93,11 +102,7 @@ public class PartnerRequests {
             }
             Organisations.chargeTo(session, partner, brand);
             session.persist(new PartnerRequest(
-                    unitOfWork.newId(),
-                    brand.value(),
-                    partner.value(),
-                    unitOfWork.user().accountId(),
-                    unitOfWork.now()));
+                    unitOfWork.newId(), brand.value(), partner.value(), unitOfWork.user(), unitOfWork.now()));
             return true;
         });
     }

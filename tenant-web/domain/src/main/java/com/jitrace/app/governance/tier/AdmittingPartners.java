@@ -93,6 +93,9 @@ public class AdmittingPartners {
             requests.againstName(patron.party().tenant(), form.name())
                     .ifPresent(key -> faults.add(FieldFault.of("name", key)));
             requests.againstLogin(form.login()).ifPresent(key -> faults.add(FieldFault.of("login", key)));
+        } else {
+            requests.againstNumber(patron.party().tenant())
+                    .ifPresent(key -> faults.add(FieldFault.of("reference", key)));
         }
         faults.addAll(patron.faults(form));
         return faults;

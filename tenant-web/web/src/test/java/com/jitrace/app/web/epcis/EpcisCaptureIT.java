@@ -18,6 +18,8 @@ import com.jitrace.app.exchange.epcis.format.EventHash;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -60,6 +62,30 @@ class EpcisCaptureIT {
                         "Factory,warehouse,DE-BY,4012345000115,",
                         "Shop,shop,DE-HB,4006381000017," + DEALER.party)
                 .expect(200);
+    }
+
+    @Test
+    void thePartnersOfOneBrandShareTheirStorage() {
+        SELLER.ended(SELLER.post(document(step("inspecting", newSscc()))));
+        TestEpcis sister = new TestEpcis(BRAND.newPartner("Sister").distributor);
+        setStoredByDealer(100_000_000_000L);
+        try {
+            sister.post(document(step("inspecting", newSscc()))).expect(413);
+            MAKER.ended(MAKER.post(document(step("inspecting", newSscc()))));
+        } finally {
+            setStoredByDealer(0);
+        }
+    }
+
+    private static void setStoredByDealer(long characters) {
+        APPLICATION.the(Databases.class).control(session -> {
+            Sql.of(
+                            "UPDATE epcis_storage SET stored_characters = ? WHERE organisation_id = ? AND stored_characters > 0",
+                            characters,
+                            DEALER.organisation.id().value())
+                    .execute(session);
+            return true;
+        });
     }
 
     @Test

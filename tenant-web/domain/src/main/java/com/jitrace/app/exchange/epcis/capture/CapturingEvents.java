@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
 import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -42,12 +43,15 @@ public class CapturingEvents {
     private final UnitOfWork unitOfWork;
     private final ChainAvailability chainAvailability;
     private final WorkRunner runner;
+    private final PartnerStorage storage;
 
     @Inject
-    CapturingEvents(UnitOfWork unitOfWork, ChainAvailability chainAvailability, WorkRunner runner) {
+    CapturingEvents(
+            UnitOfWork unitOfWork, ChainAvailability chainAvailability, WorkRunner runner, PartnerStorage storage) {
         this.unitOfWork = unitOfWork;
         this.chainAvailability = chainAvailability;
         this.runner = runner;
+        this.storage = storage;
     }
 
     /** Checks the form, stores the document and starts its job; throws {@link EpcisProblem}. */
@@ -92,6 +96,7 @@ public class CapturingEvents {
                     document.faults());
         }
         SignedIn who = unitOfWork.user();
+        storage.requireRoom(who.organisation());
         long now = unitOfWork.now();
         return unitOfWork.inOwnDatabase(session -> {
             requireRoom(session);
@@ -120,7 +125,7 @@ public class CapturingEvents {
                     EpcisProblem.Kind.TOO_MANY,
                     OPEN_CAPTURES_MAX + " captures are running. Send this one again when some have ended.");
         }
-        if (Sql.of("SELECT captured_characters FROM epcis_counter").number(session) >= STORED_CHARACTERS_MAX) {
+        if (new EventStore(session).capturedCharacters() >= STORED_CHARACTERS_MAX) {
             throw new EpcisProblem(
                     EpcisProblem.Kind.CAPTURE_LIMIT,
                     "Your organisation has stored its " + STORED_CHARACTERS_MAX

@@ -26,6 +26,7 @@ class RunningCaptures implements EpcisTask {
     private final PlanningSteps planning;
     private final SendingWaves waves;
     private final CaptureEndings endings;
+    private final PartnerStorage storage;
 
     @Inject
     RunningCaptures(
@@ -33,12 +34,14 @@ class RunningCaptures implements EpcisTask {
             CaptureSenders senders,
             PlanningSteps planning,
             SendingWaves waves,
-            CaptureEndings endings) {
+            CaptureEndings endings,
+            PartnerStorage storage) {
         this.unitOfWork = unitOfWork;
         this.senders = senders;
         this.planning = planning;
         this.waves = waves;
         this.endings = endings;
+        this.storage = storage;
     }
 
     @Override
@@ -82,6 +85,7 @@ class RunningCaptures implements EpcisTask {
                                 session -> capture.rows(session).hasErrors()));
         if (stopped || !waves.sendNext(capture)) {
             capture.change(unitOfWork, rows -> store(capture, rows, stopped));
+            storage.update(unitOfWork.user().organisation());
         }
         return Progress.ADVANCED;
     }

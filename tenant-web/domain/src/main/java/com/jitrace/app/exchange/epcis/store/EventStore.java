@@ -112,4 +112,9 @@ public record EventStore(Session session) {
                 .sorted(Comparator.comparingLong(Row::id))
                 .toList();
     }
+
+    /** The size of all events that were captured. */
+    public long capturedCharacters() {
+        return Sql.of("SELECT captured_characters FROM epcis_counter").number(session);
+    }
 }

@@ -1,0 +1,62 @@
+package com.jitrace.app.exchange.epcis.capture;
+
+import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Limits the events that the partners of one paying brand store together. Call it outside transactions. */
+@ApplicationScoped
+class PartnerStorage {
+    static final long CHARACTERS_MAX = 100_000_000_000L;
+
+    private final Databases databases;
+    private final Organisations organisations;
+
+    @Inject
+    PartnerStorage(Databases databases, Organisations organisations) {
+        this.databases = databases;
+        this.organisations = organisations;
+    }
+
+    void requireRoom(OrganisationId organisation) {
+        brandOf(organisation).ifPresent(brand -> {
+            Sql stored =
+                    Sql.of("SELECT SUM(stored_characters) FROM epcis_storage WHERE paying_brand = ?", brand.value());
+            if (databases.readControl(stored::number) >= CHARACTERS_MAX) {
+                throw new EpcisProblem(
+                        EpcisProblem.Kind.CAPTURE_LIMIT,
+                        "The partners of your brand have stored their " + CHARACTERS_MAX
+                                + " characters of events. Tell the operators.");
+            }
+        });
+    }
+
+    /** Copies the organisation's total, so the next capture makes up for a call that a crash prevented. */
+    void update(OrganisationId organisation) {
+        brandOf(organisation).ifPresent(brand -> {
+            long characters = databases.read(organisation, session -> new EventStore(session).capturedCharacters());
+            databases.control(session -> {
+                Sql.of(
+                                "REPLACE INTO epcis_storage (organisation_id, paying_brand, stored_characters) VALUES (?)",
+                                List.of(organisation.value(), brand.value(), characters))
+                        .execute(session);
+                return true;
+            });
+        });
+    }
+
+    private Optional<OrganisationId> brandOf(OrganisationId organisation) {
+        return organisations
+                .find(organisation)
+                .filter(found -> found.kind() == Organisation.Kind.PARTNER)
+                .flatMap(partner -> organisations.payingBrand(organisation));
+    }
+}
