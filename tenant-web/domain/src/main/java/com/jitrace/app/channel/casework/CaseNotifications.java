@@ -1,46 +1,23 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import java.util.List;
-import java.util.Set;
+import jakarta.enterprise.inject.Produces;
 
 /** Notifies the colleague who was given a case. */
 @ApplicationScoped
-class CaseNotifications implements Subscriber {
-    private final Notifying notifying;
-
-    @Inject
-    CaseNotifications(Notifying notifying) {
-        this.notifying = notifying;
+class CaseNotifications {
+    @Produces
+    Subscriber notifier(Notifying notifying) {
+        return new Notifier("case-notifications", notifying)
+                .on(CaseAssigned.TYPE, CaseAssigned.class, CaseNotifications::message);
     }
 
-    @Override
-    public String name() {
-        return "case-notifications";
-    }
-
-    @Override
-    public Set<String> types() {
-        return Set.of(CaseAssigned.TYPE);
-    }
-
-    @Override
-    public Result handle(OrganisationId organisation, StoredEvent event) {
-        CaseAssigned assigned = event.as(CaseAssigned.class);
-        notifying.accounts(
-                organisation,
-                List.of(assigned.account()),
-                event,
-                new NewNotification(
-                        "case.assigned",
-                        String.valueOf(assigned.alert()),
-                        "/console/case.xhtml?id=" + assigned.alert()));
-        return Result.DONE;
+    private static Notifier.Message message(CaseAssigned assigned) {
+        return Addressees.person(assigned.account())
+                .get("case.assigned", String.valueOf(assigned.alert()), "/console/case.xhtml?id=" + assigned.alert());
     }
 }

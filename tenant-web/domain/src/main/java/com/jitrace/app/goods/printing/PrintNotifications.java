@@ -1,57 +1,42 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
+import jakarta.enterprise.inject.Produces;
 import java.util.Locale;
 import java.util.Set;
 
 /** Tells each side of a print order what the other has done. */
 @ApplicationScoped
-class PrintNotifications implements Subscriber {
-    private final Notifying notifying;
-    private final Organisations organisations;
-
-    @Inject
-    PrintNotifications(Notifying notifying, Organisations organisations) {
-        this.notifying = notifying;
-        this.organisations = organisations;
+class PrintNotifications {
+    @Produces
+    Subscriber notifier(Notifying notifying, Organisations organisations) {
+        return new Notifier("print-notifications", notifying)
+                .on(
+                        PrintOrderChanged.TYPE,
+                        PrintOrderChanged.class,
+                        change -> otherSide(change, organisations)
+                                .get(
+                                        "print." + change.state().name().toLowerCase(Locale.ROOT),
+                                        change.batch(),
+                                        "/console/printing.xhtml?id=" + change.order()));
     }
 
-    @Override
-    public String name() {
-        return "print-notifications";
-    }
-
-    @Override
-    public Set<String> types() {
-        return Set.of(PrintOrderChanged.TYPE);
-    }
-
-    @Override
-    public Result handle(OrganisationId brand, StoredEvent event) {
-        PrintOrderChanged change = event.as(PrintOrderChanged.class);
-        NewNotification news = new NewNotification(
-                "print." + change.state().name().toLowerCase(Locale.ROOT),
-                change.batch(),
-                "/console/printing.xhtml?id=" + change.order());
+    private static Addressees otherSide(PrintOrderChanged change, Organisations organisations) {
         if (change.state() == PrintOrder.PrintState.DOWNLOADED || change.state() == PrintOrder.PrintState.REPORTED) {
-            notifying.roles(brand, Set.of(Role.BRAND_ADMIN), event, news);
-        } else {
-            organisations
-                    .partyById(change.printer())
-                    .map(Party::organisation)
-                    .filter(printer -> !organisations.hasEnded(printer))
-                    .ifPresent(
-                            printer -> notifying.roles(printer, Set.of(Role.DISTRIBUTOR, Role.SUPPLIER), event, news));
+            return Addressees.roles(Role.BRAND_ADMIN);
         }
-        return Result.DONE;
+        return new Addressees.InOrganisations(
+                organisations.partyById(change.printer()).stream()
+                        .map(Party::organisation)
+                        .filter(printer -> !organisations.hasEnded(printer))
+                        .toList(),
+                Set.of(Role.DISTRIBUTOR, Role.SUPPLIER));
     }
 }

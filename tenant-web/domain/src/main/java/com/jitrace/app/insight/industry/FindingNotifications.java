@@ -3,18 +3,16 @@ package com.jitrace.app.insight.industry;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.Set;
 
 /** Has business steps and thefts reviewed at once, and notifies the brand of each kind of finding at most once an hour. */
 @ApplicationScoped
 class FindingNotifications implements Subscriber {
-    private static final Duration ONCE_IN = Duration.ofHours(1);
 
     private final ReviewingSteps reviewing;
     private final Notifying notifying;
@@ -39,15 +37,13 @@ class FindingNotifications implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         if (event.type().equals(StepFlagged.TYPE)) {
             StepFlagged flagged = event.as(StepFlagged.class);
-            String kindAndHour = flagged.pack() + " " + flagged.code() + " " + event.happenedAt() / ONCE_IN.toMillis();
-            notifying.roles(
+            String batch = flagged.goods().substring(0, flagged.goods().indexOf('/'));
+            notifying.send(
                     organisation,
-                    Set.of(Role.BRAND_ADMIN, Role.BRAND_USER),
-                    new StoredEvent(event.number(), event.type(), kindAndHour, event.happenedAt(), event.data()),
-                    new NewNotification(
-                            StepFlagged.TYPE,
-                            flagged.goods().substring(0, flagged.goods().indexOf('/')),
-                            "/console/findings.xhtml"));
+                    event,
+                    Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
+                            .get(StepFlagged.TYPE, batch, "/console/findings.xhtml")
+                            .onceAnHour(flagged.pack() + " " + flagged.code() + " "));
         } else {
             reviewing.run(organisation);
         }

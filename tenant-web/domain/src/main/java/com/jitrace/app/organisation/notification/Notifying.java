@@ -6,10 +6,12 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,12 +22,14 @@ public class Notifying {
     private final Databases databases;
     private final Accounts accounts;
     private final Clock clock;
+    private final Organisations organisations;
 
     @Inject
-    Notifying(Databases databases, Accounts accounts, Clock clock) {
+    Notifying(Databases databases, Accounts accounts, Clock clock, Organisations organisations) {
         this.databases = databases;
         this.accounts = accounts;
         this.clock = clock;
+        this.organisations = organisations;
     }
 
     public void accounts(
@@ -38,14 +42,36 @@ public class Notifying {
         accounts(organisation, accounts.having(organisation, roles), source, news);
     }
 
-    /** Notifies the account's colleagues with one of these roles by mail only, about something that their pages show anyway. */
-    public void colleaguesByMail(
-            OrganisationId organisation, String accountId, Set<Role> roles, StoredEvent source, NewNotification news) {
-        store(
-                organisation,
-                List.of(accountId),
-                source,
-                account -> new Notification(account, news, clock.millis()).forColleagues(roles));
+    public void send(OrganisationId organisation, StoredEvent event, Notifier.Message message) {
+        StoredEvent source = message.hourlyTopic()
+                .map(topic -> topic + event.happenedAt() / Duration.ofHours(1).toMillis())
+                .map(key -> new StoredEvent(event.number(), event.type(), key, event.happenedAt(), event.data()))
+                .orElse(event);
+        NewNotification news = message.content();
+        switch (message.to()) {
+            case Addressees.Person to -> accounts(organisation, List.of(to.accountId()), source, news);
+            case Addressees.Administrators() ->
+                accounts(organisation, accounts.administrators(organisation), source, news);
+            case Addressees.WithRoles to -> roles(organisation, to.roles(), source, news);
+            case Addressees.ColleaguesOf to ->
+                store(
+                        organisation,
+                        List.of(to.accountId()),
+                        source,
+                        account -> new Notification(account, news, clock.millis()).forColleagues(to.roles()));
+            case Addressees.InOrganisations to ->
+                to.organisations().forEach(other -> roles(other, to.roles(), source, news));
+            case Addressees.AtSupplier to -> supplier(organisation, to.party(), source, news);
+        }
+    }
+
+    private void supplier(OrganisationId manufacturer, String party, StoredEvent source, NewNotification news) {
+        String name = organisations.find(manufacturer).orElseThrow().name();
+        NewNotification named = new NewNotification(news.kind(), name + " · " + news.argument(), news.link());
+        organisations
+                .partyById(party)
+                .filter(supplier -> supplier.tenant().equals(manufacturer))
+                .ifPresent(supplier -> roles(supplier.organisation(), Set.of(Role.SUPPLIER), source, named));
     }
 
     private void store(

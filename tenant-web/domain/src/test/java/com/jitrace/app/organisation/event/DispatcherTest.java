@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -101,6 +102,45 @@ public class DispatcherTest {
         deliver("2", event -> Subscriber.Result.DONE);
         deliver("1", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a", "a");
+    }
+
+    @Test
+    void notifiersGoOnAtTheCursorsThatReleasedVersionsStored() {
+        assertThat(APPLICATION.the(Subscribers.class).all())
+                .map(Subscriber::name)
+                .doesNotHaveDuplicates()
+                .contains(
+                        "alert-notifications",
+                        "approval-notifications",
+                        "case-notifications",
+                        "customer-notifications",
+                        "despatch-notifications",
+                        "dispute-notifications",
+                        "job-notifications",
+                        "own-key-notifications",
+                        "owner-messages",
+                        "pack-findings",
+                        "part-code-notifications",
+                        "part-order-notifications",
+                        "print-notifications",
+                        "quality-notifications",
+                        "refusal-notifications",
+                        "restore-notifications",
+                        "revocation-notifications",
+                        "route-notifications",
+                        "webhook-notifications");
+    }
+
+    @Test
+    void aTurnEndsWhenItsBudgetIsUsedUp() {
+        publish("a", "b", "c");
+
+        deliver("1", event -> {
+            APPLICATION.clock().move(Duration.ofSeconds(1));
+            return Subscriber.Result.DONE;
+        });
+
+        assertThat(delivered).containsExactly("a", "b");
     }
 
     @Test
