@@ -28,7 +28,7 @@ public final class PackageSizes {
         }
     }
 
-    private static String packageOf(Path file) {
+    static String packageOf(Path file) {
         Path folder = file.getParent();
         return folder == null
                 ? "."

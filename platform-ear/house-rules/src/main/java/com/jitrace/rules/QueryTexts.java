@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
 /** The entities that the query texts of a class name. They are dependencies like imports, but the compiler does not see them. */
 record QueryTexts(Map<String, JavaClass> entities, Path sources) {
     private static final String ENTITY = "jakarta.persistence.Entity";
-    private static final Pattern LITERAL =
-            Pattern.compile("\"\"\"(.*?)\"\"\"|\"((?:[^\"\\\\\n]|\\\\.)*)\"", Pattern.DOTALL);
+    static final Pattern LITERAL = Pattern.compile("\"\"\"(.*?)\"\"\"|\"((?:[^\"\\\\\n]|\\\\.)*+)\"", Pattern.DOTALL);
     /** An entity's name follows a keyword, or a comma in a list that began with one. */
     private static final Pattern NAMED =
             Pattern.compile("(?:\\b(?:from|join|update|into|delete)\\s+|,\\s*)([A-Z]\\w*)\\b(?!\\s*\\()");

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.rules.FloorPlan;
 import com.jitrace.rules.InjectedDependencies;
 import com.jitrace.rules.PackageSizes;
+import com.jitrace.rules.TableOwners;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DomainFloorPlanTest {
@@ -21,6 +23,18 @@ class DomainFloorPlanTest {
     void onlyListedBeansHaveMoreThanFiveDependencies() throws IOException {
         assertThat(InjectedDependencies.violations(
                         Path.of("target/classes"), Path.of("src/test/resources/large-beans.txt")))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyItsOwnerNamesATable() throws IOException {
+        assertThat(TableOwners.violations(
+                        Path.of("../../sql/src/main/resources/db"),
+                        List.of(
+                                Path.of("src/main/java/com/jitrace/app"),
+                                Path.of("../web/src/main/java/com/jitrace/app")),
+                        Path.of("src/test/resources/table-owners.txt"),
+                        Path.of("src/test/resources/foreign-tables.txt")))
                 .isEmpty();
     }
 
