@@ -1,7 +1,10 @@
 package com.jitrace.app.exchange.route;
 
+import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with a document or a run, worded when it was found.
@@ -28,6 +31,12 @@ public record RouteFault(int line, String column, String value, String code, Tra
 
     public static RouteFault worded(String code, Translated sentence) {
         return new RouteFault(0, "", "", code, sentence, "");
+    }
+
+    /** What was left out of a document, then the packs' warnings about the rest. */
+    public static List<RouteFault> withFindings(List<RouteFault> leftOut, List<PackFinding> findings) {
+        return Stream.concat(leftOut.stream(), findings.stream().map(finding -> worded(finding.code(), finding.text())))
+                .toList();
     }
 
     public RouteFault about(String subject) {

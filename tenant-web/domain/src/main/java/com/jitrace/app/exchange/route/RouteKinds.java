@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.RouteField.Input;
 import com.jitrace.app.exchange.route.RouteKind.Work;
 import com.jitrace.app.extension.ConnectorDescription;
 import com.jitrace.app.extension.InstalledConnectors;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.connector.FileConnector;
 import com.jitrace.spi.connector.HookConnector;
@@ -28,7 +28,7 @@ public class RouteKinds {
     RouteKinds(InstalledConnectors connectors) {
         List<RoutePlace> in = List.of(RoutePlace.FOLDER, RoutePlace.SFTP, RoutePlace.HOOK);
         List<RoutePlace> out = List.of(RoutePlace.FOLDER, RoutePlace.SFTP);
-        addOwn("tables-in", Work.TABLES_IN, in, RouteField.choice("act", MovementList.ACTS), ON_FAULT);
+        addOwn("tables-in", Work.TABLES_IN, in, RouteField.choice("act", TableAct.allWritten()), ON_FAULT);
         addOwn(
                 "tables-out",
                 Work.TABLES_OUT,

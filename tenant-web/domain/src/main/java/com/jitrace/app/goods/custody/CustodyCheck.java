@@ -1,13 +1,14 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.custody.ExpectedGoods.UnitState;
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.ExpectedGoods.UnitState;
+import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,19 +47,13 @@ public final class CustodyCheck {
     }
 
     /** The obstacles for an act with these items; equal ones of neighbouring items are joined. */
-    public List<BlockedGoods> items(String act, List<BatchItems> items, String unit) {
+    public List<BlockedGoods> items(Act act, List<BatchItems> items, String unit) {
         List<BlockedGoods> all = new ArrayList<>();
-        for (BatchItems some : items) {
-            for (Ranges.Range range : some.ranges().ranges()) {
-                for (Run run : goods.items(some.batch(), range.first(), range.last())) {
-                    found(act, run.state(), unit)
-                            .map(found -> BlockedGoods.of(
-                                    found.why(),
-                                    NamedGoods.items(some.batch(), run.first(), run.last()),
-                                    found.other()))
-                            .ifPresent(blocked -> add(all, blocked));
-                }
-            }
+        for (ItemMap.Part<ItemState> part : goods.states(items)) {
+            found(act, part.value(), unit)
+                    .map(found -> BlockedGoods.of(
+                            found.why(), NamedGoods.items(part.ref(), part.first(), part.last()), found.other()))
+                    .ifPresent(blocked -> add(all, blocked));
         }
         return all;
     }
@@ -77,15 +72,15 @@ public final class CustodyCheck {
      *
      * @param mayUnpack whether the author may take a case off its pallet
      */
-    public Optional<BlockedGoods> unit(String act, String id, String from, BooleanSupplier mayUnpack) {
+    public Optional<BlockedGoods> unit(Act act, String id, String from, BooleanSupplier mayUnpack) {
         return goods.unit(id)
                 .filter(UnitState::sure)
                 .flatMap(unit -> switch (act) {
-                    case "receive" ->
+                    case RECEIVE ->
                         unit.isTopmost() ? awaited(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside());
-                    case "unpack" -> unit.inside().equals(from) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, from);
+                    case UNPACK -> unit.inside().equals(from) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, from);
                     // recording the shipment first takes the case off its pallet
-                    case "ship" ->
+                    case SHIP ->
                         unit.isTopmost() || mayUnpack.getAsBoolean()
                                 ? around(id)
                                 : Found.of(BlockReason.PACKED, unit.inside());
@@ -99,24 +94,24 @@ public final class CustodyCheck {
     }
 
     /** The obstacle for packing into a unit or taking goods out of it; a new unit has none. */
-    public Optional<BlockedGoods> around(String act, String id) {
-        Optional<UnitState> holder = act.equals("unpack") ? goods.topmost(id) : goods.unit(id);
+    public Optional<BlockedGoods> around(Act act, String id) {
+        Optional<UnitState> holder = act == Act.UNPACK ? goods.topmost(id) : goods.unit(id);
         return holder.filter(UnitState::sure)
                 .flatMap(
                         unit -> unit.isTopmost() ? inHand(unit.custody()) : Found.of(BlockReason.PACKED, unit.inside()))
                 .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
     }
 
-    private Optional<Found> found(String act, ItemState state, String unit) {
+    private Optional<Found> found(Act act, ItemState state, String unit) {
         if (state.status().equals(ExpectedGoods.UNSURE)) {
             return NOTHING;
         }
         return switch (act) {
-            case "release" -> released(state);
-            case "receive" -> received(state);
-            case "return" -> returned(state);
-            case "pack" -> held(state).or(() -> loose(state));
-            case "unpack" -> state.unit().equals(unit) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, unit);
+            case RELEASE -> released(state);
+            case RECEIVE -> received(state);
+            case RETURN -> returned(state);
+            case PACK -> held(state).or(() -> loose(state));
+            case UNPACK -> state.unit().equals(unit) ? NOTHING : Found.of(BlockReason.NOT_INSIDE, unit);
             default -> held(state);
         };
     }

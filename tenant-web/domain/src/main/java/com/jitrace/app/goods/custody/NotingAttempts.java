@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -40,7 +41,7 @@ public class NotingAttempts {
     }
 
     /** Notes the goods of those refusals that say they are somewhere else. */
-    public void note(OrganisationId self, String act, String place, Collection<Refusal> refusals) {
+    public void note(OrganisationId self, Act act, String place, Collection<Refusal> refusals) {
         List<NamedGoods> goods = refusals.stream()
                 .flatMap(refusal -> refusal.code().equals("capture.unknown-unit")
                         ? Stream.of(NamedGoods.unit(refusal.subject()))
@@ -62,9 +63,9 @@ public class NotingAttempts {
     }
 
     /** @param unknown texts that named nothing; only the numbers of units among them are noted */
-    public void note(OrganisationId self, String act, String place, Pieces items, List<String> unknown) {
+    public void note(OrganisationId self, Act act, String place, Pieces items, List<String> unknown) {
         AttemptRefused attempt = new AttemptRefused(
-                act,
+                act.written(),
                 place,
                 items.stretches().stream()
                         .limit(NAMED_GOODS_MAX)

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.chain.entry.Act;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -17,8 +18,8 @@ public enum DeliveryDecision {
     WRITE_OFF;
 
     /** The entry for pieces that are written off: missing pieces are cancelled, since their codes may appear anywhere; damaged ones are destroyed. */
-    static String writeOffAct(DeliveryReport.Subject subject) {
-        return subject.kind() == DeliveryReport.Kind.MISSING ? "cancel" : "destroy";
+    static Act writeOffAct(DeliveryReport.Subject subject) {
+        return subject.kind() == DeliveryReport.Kind.MISSING ? Act.CANCEL : Act.DESTROY;
     }
 
     /** The possible decisions of one side about pieces in this state. */

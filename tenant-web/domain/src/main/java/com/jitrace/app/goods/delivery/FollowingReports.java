@@ -145,7 +145,7 @@ class FollowingReports {
     private boolean mayWriteOff(Session session, DeliveryReport report) {
         String self =
                 report.isByUs() ? report.subject().sender() : report.subject().receiver();
-        String act = DeliveryDecision.writeOffAct(report.subject());
+        String act = DeliveryDecision.writeOffAct(report.subject()).written();
         return model.authorisations(session).stream()
                 .anyMatch(auth -> auth.toParty().equals(self)
                         && !auth.revoked()

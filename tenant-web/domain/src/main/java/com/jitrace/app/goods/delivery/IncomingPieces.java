@@ -13,6 +13,7 @@ import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -65,7 +66,7 @@ class IncomingPieces {
                 .filter(difference -> difference.kind() == DeliveryComparison.Kind.UNKNOWN)
                 .map(DeliveryComparison.Difference::subject)
                 .toList();
-        attempts.note(self, "receive", where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
+        attempts.note(self, Act.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
     }
 
     List<Arrival.Coming> of(OrganisationId self) {

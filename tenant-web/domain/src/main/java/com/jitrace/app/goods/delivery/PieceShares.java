@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -65,7 +66,7 @@ class PieceShares {
     }
 
     /** Whether a valid authorisation covers this act; a brand needs none for its own goods. */
-    boolean mayRecord(Session session, BrandShare share, String act, Optional<PlaceInput> where) {
+    boolean mayRecord(Session session, BrandShare share, Act act, Optional<PlaceInput> where) {
         if (share.own()) {
             return true;
         }
@@ -74,7 +75,7 @@ class PieceShares {
         return model.authorisations(session).stream()
                 .filter(auth -> auth.toParty().equals(share.party().id()))
                 .anyMatch(auth -> isInForce(auth, now)
-                        && auth.acts().contains(act)
+                        && auth.acts().contains(act.written())
                         && share.products().stream().allMatch(auth::covers)
                         && auth.coversRegion(region));
     }

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Observe;
 import com.jitrace.chain.entry.Receive;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,8 +25,6 @@ import org.hibernate.Session;
 /** The entries of a counted delivery: the receipt, and observations of surplus and damaged pieces. */
 @ApplicationScoped
 class ReceiptEntries {
-    private static final String RECEIVE = "receive";
-    private static final String OBSERVE = "observe";
     private static final String SURPLUS = "surplus";
     private static final String DAMAGED = "damaged";
 
@@ -62,14 +61,14 @@ class ReceiptEntries {
         return goods.arriving().isEmpty()
                 ? List.of()
                 : rules.firstRefusals(
-                        self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, RECEIVE, where, goods.arriving()));
+                        self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, Act.RECEIVE, where, goods.arriving()));
     }
 
     Recorded receive(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
         return recording.write(
                 session,
                 who,
-                recording.now(RECEIVE, where),
+                recording.now(Act.RECEIVE, where),
                 goods.arriving(),
                 (share, details) -> List.of(new Receive(share.goods(), details)));
     }
@@ -82,7 +81,7 @@ class ReceiptEntries {
     /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
     List<Long> observeDamage(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
         List<BrandShare> marked = goods.damaged().stream()
-                .filter(share -> shares.mayRecord(session, share, OBSERVE, where))
+                .filter(share -> shares.mayRecord(session, share, Act.OBSERVE, where))
                 .toList();
         return observe(session, who, where, marked, DAMAGED);
     }
@@ -92,7 +91,7 @@ class ReceiptEntries {
         Recorded observed = recording.write(
                 session,
                 who,
-                recording.now(OBSERVE, where),
+                recording.now(Act.OBSERVE, where),
                 goods,
                 (share, details) -> List.of(new Observe(share.goods(), kind, details)));
         return observed instanceof Recorded.Waiting waiting ? waiting.outboxIds() : List.of();

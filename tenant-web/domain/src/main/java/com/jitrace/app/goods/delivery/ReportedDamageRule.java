@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -29,8 +30,8 @@ class ReportedDamageRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("sell");
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return act == Act.SELL;
     }
 
     @Override

@@ -17,6 +17,7 @@ import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Destroy;
@@ -39,7 +40,6 @@ import org.hibernate.Session;
 /** Determines the entries that carry out a decision about reported pieces. */
 @ApplicationScoped
 class SettlementMoves {
-    private static final String CORRECT = "correct";
 
     /** Safety margin before the chain's time limit for corrections, for the way to the chain. */
     private static final long ON_THE_WAY_MILLIS = 600_000;
@@ -50,9 +50,9 @@ class SettlementMoves {
      * @param acts those of its statements
      * @param until the last moment at which the chain accepts it, milliseconds since 1970, UTC
      */
-    record Move(BrandShare share, List<String> acts, long until, Recording.StatementFactory kind) {
+    record Move(BrandShare share, List<Act> acts, long until, Recording.StatementFactory kind) {
         /** The act that the authorisation must allow. */
-        String act() {
+        Act act() {
             return acts.getFirst();
         }
     }
@@ -105,28 +105,28 @@ class SettlementMoves {
             ItemEvent entry = parcel.shipped().get();
             return new Move(
                     share,
-                    List.of(CORRECT),
+                    List.of(Act.CORRECT),
                     entry.blockTime() + Limits.CORRECTION_AGE_MILLIS_MAX - ON_THE_WAY_MILLIS,
                     (one, details) -> List.of(new Correct(one.goods(), EntryName.parse(entry.entry()), details)));
         } else if (decision == DeliveryDecision.TAKE_BACK) {
-            return always(share, "receive", (goods, details) -> List.of(new Receive(goods, details)));
+            return always(share, Act.RECEIVE, (goods, details) -> List.of(new Receive(goods, details)));
         }
         return parcel.state() == DeliveryState.ON_THE_WAY
                 // the pieces never left the sender, so the record is completed with a receipt and a return shipment
                 ? new Move(
                         share,
-                        List.of("receive", "ship"),
+                        List.of(Act.RECEIVE, Act.SHIP),
                         Long.MAX_VALUE,
                         (one, details) ->
                                 List.of(new Receive(one.goods(), details), new Ship(one.goods(), sender, details)))
-                : always(share, "ship", (goods, details) -> List.of(new Ship(goods, sender, details)));
+                : always(share, Act.SHIP, (goods, details) -> List.of(new Ship(goods, sender, details)));
     }
 
     private interface Statements {
         List<Statement> of(Goods goods, Details details);
     }
 
-    private static Move always(BrandShare share, String act, Statements statements) {
+    private static Move always(BrandShare share, Act act, Statements statements) {
         return new Move(share, List.of(act), Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
     }
 
@@ -194,7 +194,7 @@ class SettlementMoves {
 
     /** Whether a shipment is corrected. When it is too late for that, only the receiver can return the goods. */
     static boolean areCorrections(List<Move> moves) {
-        return moves.stream().anyMatch(move -> move.act().equals(CORRECT));
+        return moves.stream().anyMatch(move -> move.act() == Act.CORRECT);
     }
 
     /** Whether the validators will accept all entries, as far as this organisation knows. */

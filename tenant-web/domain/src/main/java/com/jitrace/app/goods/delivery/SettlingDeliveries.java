@@ -120,7 +120,7 @@ public class SettlingDeliveries {
         }
         List<SettlementMoves.Move> planned = moves.plan(self, found.get(), pieces, decision);
         Optional<Refusal> refusal = moves.movements(self, planned, where).stream()
-                .flatMap(movement -> rules.refusals(self, movement).stream())
+                .flatMap(movement -> rules.firstRefusals(self, movement).stream())
                 .findFirst();
         return unitOfWork.inDatabaseOf(
                 self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned, refusal));

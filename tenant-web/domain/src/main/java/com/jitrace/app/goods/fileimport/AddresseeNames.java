@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.MovementList;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.Partners;
@@ -37,10 +36,11 @@ class AddresseeNames {
                 .map(List::getFirst);
     }
 
-    private Optional<OrganisationId> brand(OrganisationId self, MovementList.Named goods) {
-        return goods.item()
+    private Optional<OrganisationId> brand(OrganisationId self, Selection.Found goods) {
+        return goods.items().stream()
+                .findFirst()
                 .map(IssuedItem::brand)
-                .or(() -> resolver.resolve(self, new Selection.OfUnit(goods.unit())).shares().stream()
+                .or(() -> resolver.resolve(self, goods).shares().stream()
                         .findFirst()
                         .map(share -> share.party().tenant()));
     }

@@ -1,9 +1,12 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,26 +24,32 @@ import java.util.Optional;
 @ApplicationScoped
 class CheckingImport {
     /** @param faults those of cells and those that the rules found, by row */
-    record Result(MovementList.Checked rows, List<RowFault> faults) {}
+    record Result(CheckedSteps rows, List<RowFault> faults) {}
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
     private final AddresseeNames partners;
     private final RecordingMovements movements;
+    private final InstalledPacks packs;
 
     @Inject
     CheckingImport(
-            UnitOfWork unitOfWork, VisibleCodes visibleCodes, AddresseeNames partners, RecordingMovements movements) {
+            UnitOfWork unitOfWork,
+            VisibleCodes visibleCodes,
+            AddresseeNames partners,
+            RecordingMovements movements,
+            InstalledPacks packs) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
         this.movements = movements;
+        this.packs = packs;
     }
 
     ImportingMovements.DryRun dryRun(MovementImport row) {
         Result result = check(row);
         ImportFile file = row.file();
-        List<MovementList.Row> good = result.rows().accepted();
+        List<Step> good = result.rows().accepted();
         List<RowFault> faults = new ArrayList<>(result.faults());
         // a commit would only repeat the earlier answer, also for goods that have come back since
         if (wasRecorded(row)) {
@@ -60,7 +69,7 @@ class CheckingImport {
                 file,
                 good.size(),
                 faults,
-                ImportPreview.of(row.act(), file, good, movements.openedUnits(result.rows())));
+                ImportPreview.of(row.act(), file, good, result.rows(), values(row, file)));
     }
 
     private boolean wasRecorded(MovementImport row) {
@@ -77,16 +86,21 @@ class CheckingImport {
                         unitOfWork.now(),
                         issued(),
                         partners.of(unitOfWork.user().organisation()))
-                .check();
-        MovementList.Checked checked = movements.check(new MovementList(row.act(), read.good()));
+                .check(values(row, file));
+        CheckedSteps checked = movements.check(read.good());
         List<RowFault> faults = new ArrayList<>(read.faults());
         checked.refusals().forEach((number, why) -> faults.add(fault(file, number, cause(file, why), why.refusal())));
         faults.sort(Comparator.comparingInt(RowFault::row));
         return new Result(checked, faults);
     }
 
+    private ValueColumns values(MovementImport row, ImportFile file) {
+        return ValueColumns.of(
+                file.header(), packs.all(), TableAct.read(row.act()).orElseThrow());
+    }
+
     /** The cell that has to change. */
-    private static ImportFile.Field cause(ImportFile file, MovementList.RowRefusal why) {
+    private static ImportFile.Field cause(ImportFile file, CheckedSteps.RefusedStep why) {
         if (why.ofTarget()) {
             return ImportFile.Field.INTO;
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Recorded;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,11 +33,15 @@ public class CommittingImport {
     }
 
     static ImportingMovements.Receipt receipt(MovementImport row, boolean again) {
+        return receipt(row, again, List.of());
+    }
+
+    private static ImportingMovements.Receipt receipt(MovementImport row, boolean again, List<PackFinding> findings) {
         List<Integer> lines = row.leftOut().isEmpty()
                 ? List.of()
                 : row.leftOut().stream().map(row.file().table()::line).toList();
         return new ImportingMovements.Receipt(
-                row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again, lines);
+                row.id(), row.act(), row.fileHash(), row.items(), row.submissions(), again, lines, findings);
     }
 
     ImportingMovements.Outcome commit(MovementImport file, CheckingImport.Result checked, Consumer<Session> first) {
@@ -54,7 +59,7 @@ public class CommittingImport {
                             .distinct()
                             .toList());
                     row.committed(row.commitKeyToBe(), waiting.outboxIds(), waiting.items(), clock.millis());
-                    yield receipt(row, false);
+                    yield receipt(row, false, waiting.findings());
                 }
                 case Recorded.NotRecorded not ->
                     new ImportingMovements.NotTaken(not.refusals().getFirst().code());

@@ -5,18 +5,23 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ImportFile.Field;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.EventTime;
-import com.jitrace.app.goods.movement.MovementList.Named;
-import com.jitrace.app.goods.movement.MovementList.Row;
-import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectedItems;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.table.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,14 +34,14 @@ final class ImportCheck {
     private static final int SUGGESTED_PLACES_MAX = 100;
 
     /** Acts that can name a case or pallet instead of an item. */
-    private static final Set<String> OF_UNITS = Set.of("ship", "receive", "sell", "pack");
+    private static final Set<String> OF_UNITS = Set.of("ship", "receive", "sell", "pack", "step");
 
-    record Result(List<Row> good, List<RowFault> faults) {}
+    record Result(List<Step> good, List<RowFault> faults) {}
 
     /** The partners that can get goods. */
     interface PartnerTable {
         /** Empty when none or several have the name. */
-        Optional<String> party(Named goods, String name);
+        Optional<String> party(Selection.Found goods, String name);
     }
 
     /** The issued codes, and suggestions for mistyped ones. */
@@ -68,14 +73,14 @@ final class ImportCheck {
         this.timeOfDayColumn = file.timeOfDayColumn();
     }
 
-    Result check() {
+    Result check(ValueColumns values) {
         List<Optional<Code>> typed = file.rows().stream()
                 .map(row -> file.value(row, Field.CODE))
                 .map(text -> isUnit(text) ? Optional.<Code>empty() : LabelText.code(text))
                 .toList();
         Map<Code, IssuedItem> located =
                 codes.locate(typed.stream().flatMap(Optional::stream).toList());
-        List<Row> good = new ArrayList<>();
+        List<Step> good = new ArrayList<>();
         BiFunction<Integer, List<String>, Optional<RowFault>> otherAct =
                 TillColumns.of(file, act).check();
         for (int i = 0; i < file.rows().size(); i++) {
@@ -86,25 +91,37 @@ final class ImportCheck {
                 faults.add(misplaced.get());
                 continue;
             }
-            Optional<Named> named = cells(i + 1, row) ? named(i + 1, row, typed.get(i), located) : Optional.empty();
+            Optional<Selection.Found> named =
+                    cells(i + 1, row) ? named(i + 1, row, typed.get(i), located) : Optional.empty();
             Optional<PlaceInput> where = where(i + 1, row);
             Optional<Long> at = at(i + 1, row);
-            String other = switch (act) {
-                case "pack" -> into(i + 1, row);
-                case "release" -> lot(i + 1, row);
-                default -> to(i + 1, row, named);
-            };
+            Action action = action(i + 1, row, named);
             if (faults.size() == before && named.isPresent() && at.isPresent()) {
-                good.add(new Row(
-                        i + 1,
-                        named.get(),
-                        where,
-                        at.get(),
-                        other,
-                        act.equals("ship") ? file.advice(row) : DespatchAdvice.NONE));
+                good.add(new Step(i + 1, action, named.get(), where, at, values.in(row)));
             }
         }
-        return new Result(good, faults);
+        return new Result(Step.innermostFirst(good), faults);
+    }
+
+    private Action action(int number, List<String> row, Optional<Selection.Found> named) {
+        return switch (TableAct.read(act).orElseThrow()) {
+            case SHIP -> new Action.Ship(to(number, row, named), file.advice(row));
+            case RECEIVE -> new Action.Receive();
+            case SELL -> new Action.Sell();
+            case RETURN -> new Action.Return();
+            case RELEASE -> release(number, row);
+            case PACK -> Action.Pack.into(into(number, row));
+            case STEP -> new Action.PackStep(file.value(row, Field.STEP).toLowerCase(Locale.ROOT));
+        };
+    }
+
+    private Action release(int number, List<String> row) {
+        String scan = file.value(row, Field.CODE);
+        return LabelledRelease.of(
+                Action.Release.of(lot(number, row), LotDays.NONE),
+                LabelText.of(scan),
+                why -> faults.add(new RowFault(
+                        number, file.column(Field.CODE), scan, RowFault.Kind.REFUSED, "", Optional.of(why))));
     }
 
     private boolean cells(int number, List<String> row) {
@@ -119,13 +136,14 @@ final class ImportCheck {
         return OF_UNITS.contains(act) && SelectedItems.isUnit(text);
     }
 
-    private Optional<Named> named(int number, List<String> row, Optional<Code> code, Map<Code, IssuedItem> located) {
+    private Optional<Selection.Found> named(
+            int number, List<String> row, Optional<Code> code, Map<Code, IssuedItem> located) {
         String typed = file.value(row, Field.CODE);
         if (!isUnit(typed)) {
-            return item(number, row, code, located).map(item -> new Named(Optional.of(item), ""));
+            return item(number, row, code, located).map(Selection.Found::of);
         }
         String unit = Sscc.read(typed).map(Sscc::value).orElse(typed);
-        return isFirst(number, typed, unit) ? Optional.of(new Named(Optional.empty(), unit)) : Optional.empty();
+        return isFirst(number, typed, unit) ? Optional.of(Selection.Found.ofUnit(unit)) : Optional.empty();
     }
 
     private boolean isFirst(int number, String typed, String named) {
@@ -142,6 +160,15 @@ final class ImportCheck {
         String column = file.column(Field.CODE);
         if (typed.isEmpty()) {
             return no(number, column, typed, RowFault.Kind.CODE_MISSING, "");
+        } else if (code.isEmpty() && LabelText.hasSeveral(typed)) {
+            faults.add(new RowFault(
+                    number,
+                    column,
+                    typed,
+                    RowFault.Kind.REFUSED,
+                    "",
+                    Optional.of(new Refusal("", "capture.several-labels"))));
+            return Optional.empty();
         } else if (code.isEmpty()) {
             return no(number, column, typed, RowFault.Kind.CODE_MISTYPED, nearestCode(typed));
         }
@@ -211,9 +238,9 @@ final class ImportCheck {
                         ""));
     }
 
-    private String to(int number, List<String> row, Optional<Named> named) {
+    private String to(int number, List<String> row, Optional<Selection.Found> named) {
         String to = file.value(row, Field.TO);
-        if (!act.equals("ship") || named.isEmpty()) {
+        if (named.isEmpty()) {
             return "";
         }
         return to.matches("[0-9a-f]{32}")

@@ -51,6 +51,7 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
         LOT(
                 "lot 批号",
                 "lotno lotnumber charge chargennummer los losnummer lote lotto 生产批号 批次 批次号 batchno batchnumber batch"),
+        STEP("step 步骤", "businessstep schritt etape paso"),
         ORDER("order 订单号", "orderno ordernumber po ponumber purchaseorder bestellnummer auftragsnummer 订单编号 采购单号"),
         DESPATCH(
                 "despatch 发货单号",
@@ -79,6 +80,7 @@ public record ImportFile(Table table, Map<Field, Integer> columns, ZoneId zone) 
             return switch (this) {
                 case TO, ORDER, DESPATCH -> act.equals("ship");
                 case INTO -> act.equals("pack");
+                case STEP -> act.equals("step");
                 case LOT -> act.equals("release");
                 default -> true;
             };

@@ -1,7 +1,9 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.text.Sentence;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -26,9 +28,10 @@ public record ImportPreview(List<Sentence> notes, List<ReadRow> rows) {
     /** @param time in the file's zone */
     public record ReadRow(int line, String goods, Optional<PlaceInput> where, String time) {}
 
-    /** @param opened the units out of which the rows take some items */
-    static ImportPreview of(String act, ImportFile file, List<MovementList.Row> good, List<String> opened) {
+    static ImportPreview of(String act, ImportFile file, List<Step> good, CheckedSteps checked, ValueColumns values) {
+        List<String> opened = checked.openedUnits();
         Set<Integer> used = new HashSet<>(Set.of(file.timeOfDayColumn()));
+        used.addAll(values.names().keySet());
         used.addAll(TillColumns.of(file, act).columns());
         file.columns().forEach((field, column) -> {
             if (field.isOf(act)) {
@@ -60,30 +63,31 @@ public record ImportPreview(List<Sentence> notes, List<ReadRow> rows) {
         if (!opened.isEmpty()) {
             notes.add(Sentence.of("table.opened", String.join(", ", opened)));
         }
+        checked.findings().forEach(finding -> notes.add(Sentence.ofPack(finding.text())));
         return new ImportPreview(
                 notes,
                 good.stream()
                         .limit(ROWS_MAX)
                         .map(row -> new ReadRow(
                                 file.table().line(row.row()),
-                                row.named()
-                                        .item()
-                                        .map(item -> item.code().inFives())
-                                        .orElse(row.named().unit()),
+                                row.goods() instanceof Selection.Found found
+                                                && found.units().isEmpty()
+                                        ? found.items().getFirst().code().inFives()
+                                        : row.goods().units().getFirst(),
                                 row.where(),
                                 time(file, row)))
                         .toList());
     }
 
-    private static String cell(ImportFile file, MovementList.Row row, ImportFile.Field field) {
+    private static String cell(ImportFile file, Step row, ImportFile.Field field) {
         return file.value(file.rows().get(row.row() - 1), field);
     }
 
-    private static String time(ImportFile file, MovementList.Row row) {
-        return MINUTE.format(Instant.ofEpochMilli(row.at()).atZone(file.zone()));
+    private static String time(ImportFile file, Step row) {
+        return MINUTE.format(Instant.ofEpochMilli(row.at().orElseThrow()).atZone(file.zone()));
     }
 
-    private static boolean hasUnusableNumber(ImportFile file, MovementList.Row row) {
+    private static boolean hasUnusableNumber(ImportFile file, Step row) {
         return !Stream.of(ImportFile.Field.ORDER, ImportFile.Field.DESPATCH)
                 .map(field -> cell(file, row, field))
                 .allMatch(ImportFile::isUsableNumber);

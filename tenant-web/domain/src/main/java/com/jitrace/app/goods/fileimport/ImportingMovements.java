@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -38,7 +39,7 @@ import org.hibernate.Session;
 public class ImportingMovements {
     private static final Duration DRY_RUN_KEPT = Duration.ofDays(30);
 
-    public static final List<String> ACTS = MovementList.ACTS;
+    public static final List<String> ACTS = TableAct.allWritten();
 
     /** Result of every step. */
     public sealed interface Outcome {}
@@ -63,6 +64,7 @@ public class ImportingMovements {
      *
      * @param again whether this answers an earlier commit
      * @param leftOut the lines of the file that were skipped for their faults
+     * @param findings of packs; only the first answer has them
      */
     public record Receipt(
             String id,
@@ -71,7 +73,8 @@ public class ImportingMovements {
             int items,
             List<Long> submissions,
             boolean again,
-            List<Integer> leftOut)
+            List<Integer> leftOut,
+            List<PackFinding> findings)
             implements Outcome {}
 
     public record NotTaken(String code, Sentence why) implements Outcome {

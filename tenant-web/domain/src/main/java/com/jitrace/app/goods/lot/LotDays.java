@@ -24,6 +24,11 @@ public record LotDays(Optional<LocalDate> made, Optional<LocalDate> expires, Opt
         return day.map(LocalDate::toString).orElse("");
     }
 
+    /** These days, and the other's where one is missing. */
+    public LotDays or(LotDays other) {
+        return new LotDays(made.or(other::made), expires.or(other::expires), bestBefore.or(other::bestBefore));
+    }
+
     public boolean isExpiredOn(LocalDate day) {
         return expires.filter(day::isAfter).isPresent();
     }

@@ -89,6 +89,12 @@ public class Lots {
                         .findFirst());
     }
 
+    /** Gives a lot those of these days that it lacks; the others never change in passing. */
+    public void addDays(Session session, String id, LotDays days) {
+        ProductionLot lot = session.find(ProductionLot.class, id);
+        lot.date(lot.days().or(days));
+    }
+
     /** The printed label of a lot, if this organisation knows it. */
     public Optional<String> label(Session session, String id) {
         return Optional.ofNullable(session.find(ProductionLot.class, id)).map(ProductionLot::label);

@@ -10,6 +10,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -52,7 +53,7 @@ class CorrectionPlanner {
                     "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
         }
         List<Refusal> refusals =
-                rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, "correct", where, shares));
+                rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
         BrandShare all = BrandShare.together(goods.getFirst(), shares)
                 .of(
                         goods.getFirst(),
@@ -61,7 +62,7 @@ class CorrectionPlanner {
             Recorded recorded = recording.write(
                     session,
                     who,
-                    recording.now("correct", where),
+                    recording.now(Act.CORRECT, where),
                     List.of(all),
                     (share, details) -> statements(reversals, details));
             return recorded instanceof Recorded.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;

@@ -13,7 +13,7 @@ sealed interface MovementPlan {
     record Ready(Function<Session, Recorded> write) implements MovementPlan {}
 
     /** @param prepare uses something up outside the transaction, such as numbers for labels, so a dry run must not call it */
-    record Deferred(Supplier<Ready> prepare) implements MovementPlan {}
+    record Deferred(Supplier<MovementPlan> prepare) implements MovementPlan {}
 
     record Refused(List<Refusal> refusals) implements MovementPlan {}
 
@@ -21,7 +21,7 @@ sealed interface MovementPlan {
     default Function<Session, Recorded> writer() {
         return switch (this) {
             case Ready ready -> ready.write();
-            case Deferred deferred -> deferred.prepare().get().write();
+            case Deferred deferred -> deferred.prepare().get().writer();
             case Refused refused -> session -> new Recorded.NotRecorded(refused.refusals());
         };
     }

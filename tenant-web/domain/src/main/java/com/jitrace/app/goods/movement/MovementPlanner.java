@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
 import com.jitrace.app.goods.movement.command.MovementCommand;
@@ -15,88 +17,210 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
-import com.jitrace.app.organisation.account.NotAllowed;
-import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Limits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/** Checks that the user has a role for a command, and finds its plan. */
+/** Turns a command into its steps, and plans all of them or none. It checks no roles. */
 @ApplicationScoped
 class MovementPlanner {
-    private static final List<Role> BRANDS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER);
-    private static final List<Role> TRADERS = List.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
-    private static final List<Role> TRADERS_AND_SUPPLIERS =
-            List.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
 
-    private final ItemPlanner items;
-    private final ShipmentPlanner shipments;
-    private final PackingPlanner packings;
-    private final CasePlanner cases;
+    private final StepChecker checker;
+    private final StepWriter writer;
+    private final LaterLotPlanner laterLots;
     private final CorrectionPlanner corrections;
+    private final Ids ids;
 
     @Inject
     MovementPlanner(
-            ItemPlanner items,
-            ShipmentPlanner shipments,
-            PackingPlanner packings,
-            CasePlanner cases,
-            CorrectionPlanner corrections) {
-        this.items = items;
-        this.shipments = shipments;
-        this.packings = packings;
-        this.cases = cases;
+            StepChecker checker, StepWriter writer, LaterLotPlanner laterLots, CorrectionPlanner corrections, Ids ids) {
+        this.checker = checker;
+        this.writer = writer;
+        this.laterLots = laterLots;
         this.corrections = corrections;
+        this.ids = ids;
     }
 
     MovementPlan plan(SignedIn who, MovementCommand command, Map<String, String> values) {
-        require(who, roles(command));
         return switch (command) {
-            case ReleaseGoods release -> items.release(who, release, values);
-            case ReleaseRange release -> items.release(who, release, values);
-            case RecordStep step -> items.step(who, step, values);
-            case NameLot name -> items.nameLot(who, name);
-            case TransferGoods transfer -> shipments.transfer(who, transfer);
-            case ShipGoods ship -> shipments.ship(who, ship, values);
-            case ReceiveGoods receive -> items.receive(who, receive, values);
-            case SellGoods sell -> items.sell(who, sell, values);
-            case ReturnGoods back -> items.takeBack(who, back, values);
-            case PackGoods pack -> packings.pack(who, pack, false);
-            case ReleaseAndPackGoods both -> packings.pack(who, both.packing(), true);
-            case FillCases fill -> cases.fill(who, fill);
-            case UnpackGoods unpack -> packings.unpack(who, unpack);
+            case ReleaseGoods release -> release(who, release, values);
+            case ReleaseRange release ->
+                planAll(
+                        who,
+                        divided(release.items(), Limits.ENTRY_ITEMS_MAX)
+                                .map(some -> step(Action.Release.of("", LotDays.NONE), some, release.where(), values))
+                                .toList());
+            case ShipGoods ship ->
+                planOne(
+                        who,
+                        step(
+                                new Action.Ship(ship.toParty(), ship.advice(), ship.partialCase()),
+                                ship.goods(),
+                                ship.where(),
+                                values));
+            case TransferGoods transfer ->
+                planOne(who, new Step(0, new Action.Transfer(), transfer.goods(), Optional.of(transfer.to())));
+            case ReceiveGoods receive ->
+                planOne(who, step(new Action.Receive(), receive.goods(), receive.where(), values));
+            case SellGoods sell ->
+                planOne(
+                        who,
+                        new Step(0, new Action.Sell(), sell.goods(), Optional.of(sell.where()), sell.at(), values));
+            case ReturnGoods back -> planOne(who, step(new Action.Return(), back.goods(), back.where(), values));
+            case RecordStep step ->
+                planOne(who, step(new Action.PackStep(step.step()), step.goods(), step.where(), values));
+            case PackGoods pack -> pack(who, List.of(), pack);
+            case ReleaseAndPackGoods both -> releaseAndPack(who, both.packing());
+            case FillCases fill -> fill(who, fill);
+            case UnpackGoods unpack ->
+                planOne(who, new Step(0, new Action.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
+            case NameLot name -> laterLots.plan(who, name);
             case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
         };
     }
 
-    static void requireRoleForList(SignedIn who, String act) {
-        require(who, act.equals("release") ? BRANDS : TRADERS);
+    private static Step step(Action action, Selection goods, Optional<PlaceInput> where, Map<String, String> values) {
+        return new Step(0, action, goods, where, Optional.empty(), values);
     }
 
-    private static void require(SignedIn who, List<Role> roles) {
-        if (roles.stream().noneMatch(who::has)) {
-            throw new NotAllowed("your role does not allow this");
+    private MovementPlan planOne(SignedIn who, Step step) {
+        return planAll(who, List.of(step));
+    }
+
+    /** The refusals of a later act would only follow from those of the first. */
+    private MovementPlan planAll(SignedIn who, List<Step> steps) {
+        CheckedSteps checked = checker.check(who.organisation(), steps);
+        List<CheckedSteps.RefusedStep> refused = checked.refused();
+        return refused.isEmpty()
+                ? new MovementPlan.Ready(writer.of(who, checked))
+                : new MovementPlan.Refused(refused.stream()
+                        .filter(one ->
+                                one.step().act() == refused.getFirst().step().act())
+                        .flatMap(one -> one.refusals().stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Scanned labels can carry lots and days; each lot is then a step of its own. */
+    private MovementPlan release(SignedIn who, ReleaseGoods command, Map<String, String> values) {
+        Action.Release stated = new Action.Release(command.lot(), LotDays.NONE);
+        if (!(command.goods() instanceof Selection.Codes(List<String> typed))
+                || typed.isEmpty()
+                || typed.size() > Selection.Codes.CODES_MAX) {
+            return planOne(who, step(stated, command.goods(), command.where(), values));
         }
+        List<Refusal> faults = new ArrayList<>();
+        Map<Map.Entry<Action.Release, String>, List<String>> byLot = StepRound.grouped(typed, text -> {
+            LabelText label = LabelText.of(text);
+            Action.Release release = LabelledRelease.of(stated, label, fault -> faults.add(fault.withSubject(text)));
+            return Map.entry(release, release.equals(stated) ? "" : label.gtin());
+        });
+        return faults.isEmpty()
+                ? planAll(
+                        who,
+                        byLot.entrySet().stream()
+                                .map(lot -> step(
+                                        lot.getKey().getKey(),
+                                        new Selection.Codes(lot.getValue()),
+                                        command.where(),
+                                        values))
+                                .toList())
+                : new MovementPlan.Refused(faults);
     }
 
-    private static List<Role> roles(MovementCommand command) {
-        return switch (command) {
-            case ReleaseGoods release -> BRANDS;
-            case ReleaseRange release -> BRANDS;
-            case ReleaseAndPackGoods both -> BRANDS;
-            case NameLot name -> BRANDS;
-            case RecordStep step -> TRADERS_AND_SUPPLIERS;
-            case TransferGoods transfer -> TRADERS_AND_SUPPLIERS;
-            case SellGoods sell -> TRADERS;
-            case ReturnGoods back -> TRADERS;
-            case UnpackGoods unpack -> TRADERS;
-            case CorrectRecord correct -> TRADERS;
-            case ShipGoods ship -> TRADERS_AND_SUPPLIERS;
-            case ReceiveGoods receive -> TRADERS_AND_SUPPLIERS;
-            case FillCases fill -> TRADERS_AND_SUPPLIERS;
-            case PackGoods pack -> TRADERS_AND_SUPPLIERS;
-        };
+    private MovementPlan pack(SignedIn who, List<Step> before, PackGoods command) {
+        Optional<Sscc> label = command.sscc().flatMap(Sscc::read);
+        if (command.sscc().isPresent() && label.isEmpty()) {
+            String typed = command.sscc().get();
+            return MovementPlan.refused(typed, Sscc.isMeant(typed) ? "capture.sscc-check" : "capture.sscc");
+        }
+        Action.Pack.Target target = command.unit().isPresent() ? Action.Pack.Target.KNOWN : Action.Pack.Target.NEW;
+        Step packing = new Step(
+                0,
+                new Action.Pack(command.unit().orElseGet(ids::next), target, label, true),
+                command.contents(),
+                command.where());
+        return planAll(who, Stream.concat(before.stream(), Stream.of(packing)).toList());
+    }
+
+    /** Releases the items that are not released yet, if that is the only obstacle. */
+    private MovementPlan releaseAndPack(SignedIn who, PackGoods command) {
+        MovementPlan plan = pack(who, List.of(), command);
+        List<Step> releases = new ArrayList<>();
+        // an answer names only the first refusals
+        while (plan instanceof MovementPlan.Refused(List<Refusal> refusals)
+                && refusals.stream().allMatch(refusal -> refusal.code().equals(BlockReason.NOT_RELEASED.code()))) {
+            refusals.stream()
+                    .map(refusal -> refusal.blocked().orElseThrow().goods())
+                    .forEach(items -> releases.add(new Step(
+                            0,
+                            Action.Release.of("", LotDays.NONE),
+                            new Selection.Range(items.ref(), items.first(), items.last()),
+                            command.where())));
+            plan = pack(who, releases, command);
+        }
+        return plan;
+    }
+
+    /** The items are checked as one case first, so that a refusal uses up no numbers. */
+    private MovementPlan fill(SignedIn who, FillCases command) {
+        CheckedSteps asOne = checker.check(
+                who.organisation(),
+                List.of(new Step(0, newUnit(Collections.emptyIterator()), command.items(), command.where())));
+        if (!asOne.refused().isEmpty()) {
+            return new MovementPlan.Refused(asOne.refused().getFirst().refusals());
+        }
+        OrganisationId brand = asOne.entries().getFirst().share().party().tenant();
+        return new MovementPlan.Deferred(() -> {
+            Iterator<Sscc> numbers = command.numbers()
+                    .next(brand, command.cases() + (command.pallet() ? 1 : 0))
+                    .iterator();
+            List<Step> steps = new ArrayList<>();
+            List<String> cases = new ArrayList<>();
+            divided(command.items(), command.each()).forEach(items -> {
+                Action.Pack packing = newUnit(numbers);
+                cases.add(packing.unit());
+                steps.add(new Step(0, packing, items, command.where()));
+            });
+            if (command.pallet()) {
+                steps.add(new Step(0, newUnit(numbers), new Selection.Found(List.of(), cases), command.where()));
+            }
+            return planAll(who, steps);
+        });
+    }
+
+    private Action.Pack newUnit(Iterator<Sscc> numbers) {
+        return new Action.Pack(
+                ids.next(),
+                Action.Pack.Target.NEW,
+                numbers.hasNext() ? Optional.of(numbers.next()) : Optional.empty(),
+                false);
+    }
+
+    /** At least one range, so that one that ends before it begins is refused. */
+    private static Stream<Selection.Range> divided(Selection.Range all, int itemsEach) {
+        return LongStream.iterate(
+                        all.first(), first -> first <= Math.max(all.first(), all.last()), first -> first + itemsEach)
+                .mapToObj(first ->
+                        new Selection.Range(all.ref(), (int) first, (int) Math.min(all.last(), first + itemsEach - 1)));
     }
 }

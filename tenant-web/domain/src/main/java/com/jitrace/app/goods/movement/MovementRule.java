@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
 import java.util.List;
 
 /** A reason to refuse movements. Each bean of this type is asked before one is recorded, whatever its procedure. */
@@ -24,7 +25,7 @@ public interface MovementRule {
     }
 
     /** Whether the rule is asked about such movements. A gate that no rule applies to spends no query on the rules. */
-    default boolean appliesTo(Movement.Procedure procedure, String act) {
+    default boolean appliesTo(Movement.Procedure procedure, Act act) {
         return true;
     }
 

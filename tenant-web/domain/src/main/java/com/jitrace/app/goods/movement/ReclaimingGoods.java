@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,7 +26,6 @@ import java.util.Set;
 @ApplicationScoped
 @Allowed(Role.BRAND_ADMIN)
 public class ReclaimingGoods {
-    private static final String SHIP = "ship";
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
@@ -53,23 +53,17 @@ public class ReclaimingGoods {
         List<BrandShare> all = stock.values().stream().flatMap(List::stream).toList();
         List<Refusal> refusals = rules.firstRefusals(
                 who.organisation(),
-                Movement.of(Movement.Procedure.BRAND_ORDER, SHIP, Optional.empty(), all)
+                Movement.of(Movement.Procedure.BRAND_ORDER, Act.SHIP, Optional.empty(), all)
                         .to(to));
         return unitOfWork.inOwnDatabase(MovementPlan.unless(refusals, session -> {
-                    Recording.Entries entries = recording.begin(session, List.of());
-                    stock.forEach((from, shares) -> recording
-                            .add(
-                                    session,
-                                    entries,
-                                    recording.now(SHIP, Optional.empty()),
-                                    shares,
-                                    (share, details) ->
-                                            List.of(new Ship(share.goods(), to, Optional.of(from), details)))
-                            .ifPresent(code -> {
-                                throw new IllegalStateException(
-                                        "a brand needs no authorisation for its goods: " + code);
-                            }));
-                    return recording.send(session, who, SHIP, entries);
+                    Recording.Entries entries = recording.begin(session, Act.SHIP.written());
+                    Recording.Event event = recording.now(Act.SHIP, Optional.empty());
+                    stock.forEach((from, shares) -> shares.forEach(held -> entries.add(
+                            event,
+                            held,
+                            Optional.empty(),
+                            (share, details) -> List.of(new Ship(share.goods(), to, Optional.of(from), details)))));
+                    return entries.send(who);
                 })
                 .writer());
     }

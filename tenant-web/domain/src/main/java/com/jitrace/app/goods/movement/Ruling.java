@@ -1,27 +1,44 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * What the rules say of a movement.
  *
- * @param findings warnings and notes of packs
  * @param documents what each brand's packs keep with the step
  */
-public record Ruling(List<Refusal> refusals, List<PackFinding> findings, Map<OrganisationId, StepDocument> documents) {
+public record Ruling(List<Refusal> refusals, List<Remark> remarks, Map<OrganisationId, StepDocument> documents) {
+
+    /** As many as one answer shows. */
+    static final int REFUSALS_MAX = 100;
+
+    private static final int FINDINGS_MAX = 20;
+
+    /** A pack's warning or note about some items. */
+    public record Remark(PackFinding finding, NamedGoods goods) {}
+
     public static Ruling of(List<Refusal> refusals) {
         return new Ruling(refusals, List.of(), Map.of());
+    }
+
+    public List<PackFinding> findings() {
+        return gravest(remarks.stream().map(Remark::finding));
+    }
+
+    static List<PackFinding> gravest(Stream<PackFinding> findings) {
+        return findings.distinct()
+                .sorted(Comparator.comparing(PackFinding::severity))
+                .limit(FINDINGS_MAX)
+                .toList();
     }
 
     Ruling and(Ruling other) {
@@ -31,21 +48,7 @@ public record Ruling(List<Refusal> refusals, List<PackFinding> findings, Map<Org
                 Stream.concat(refusals.stream(), other.refusals.stream())
                         .distinct()
                         .toList(),
-                Stream.concat(findings.stream(), other.findings.stream())
-                        .distinct()
-                        .toList(),
+                Stream.concat(remarks.stream(), other.remarks.stream()).toList(),
                 both);
-    }
-
-    Ruling withRefusals(Stream<Refusal> kept) {
-        return new Ruling(kept.toList(), findings, documents);
-    }
-
-    /** The plan that writes the event with its documents and reports the findings, unless it is refused. */
-    MovementPlan plan(Recording.Event event, BiFunction<Session, Recording.Event, Recorded> write) {
-        return MovementPlan.unless(refusals, session -> switch (write.apply(session, event.with(documents))) {
-            case Recorded.Waiting waiting -> waiting.with(findings);
-            case Recorded.NotRecorded refused -> refused;
-        });
     }
 }

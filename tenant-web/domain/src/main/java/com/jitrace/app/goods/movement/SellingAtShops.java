@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
@@ -24,11 +25,11 @@ import java.util.function.Function;
 public class SellingAtShops {
     private final UnitOfWork unitOfWork;
     private final Sites sites;
-    private final ItemPlanner planner;
+    private final MovementPlanner planner;
     private final NotingAttempts attempts;
 
     @Inject
-    SellingAtShops(UnitOfWork unitOfWork, Sites sites, ItemPlanner planner, NotingAttempts attempts) {
+    SellingAtShops(UnitOfWork unitOfWork, Sites sites, MovementPlanner planner, NotingAttempts attempts) {
         this.unitOfWork = unitOfWork;
         this.sites = sites;
         this.planner = planner;
@@ -43,17 +44,16 @@ public class SellingAtShops {
     public Recorded sell(Selection.Codes goods) {
         SignedIn who = unitOfWork.user();
         return atShop(place -> {
-            MovementPlan plan = planner.sell(who, new SellGoods(goods, place), Map.of());
+            MovementPlan plan = planner.plan(who, new SellGoods(goods, place), Map.of());
             if (plan instanceof MovementPlan.Refused refused) {
-                attempts.note(who.organisation(), "sell", place.region(), refused.refusals());
+                attempts.note(who.organisation(), Act.SELL, place.region(), refused.refusals());
             }
             return plan;
         });
     }
 
     public Recorded takeBack(Selection.Codes goods) {
-        return atShop(
-                place -> planner.takeBack(unitOfWork.user(), new ReturnGoods(goods, Optional.of(place)), Map.of()));
+        return atShop(place -> planner.plan(unitOfWork.user(), new ReturnGoods(goods, Optional.of(place)), Map.of()));
     }
 
     private Recorded atShop(Function<PlaceInput, MovementPlan> plan) {

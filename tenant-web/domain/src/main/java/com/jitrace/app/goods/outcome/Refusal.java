@@ -44,6 +44,16 @@ public record Refusal(
         return new Refusal(name, code, blocked, region, arguments);
     }
 
+    /** The same obstacle for these goods. */
+    public Refusal about(NamedGoods goods) {
+        return new Refusal(
+                goods.toString(),
+                code,
+                blocked.map(one -> new BlockedGoods(one.why(), goods, one.other(), one.remedy())),
+                region,
+                arguments);
+    }
+
     /** The code that programs see: a pack's own for its rules. */
     public String publicCode() {
         return blocked.filter(one -> one.why() == BlockReason.PACK_RULE)

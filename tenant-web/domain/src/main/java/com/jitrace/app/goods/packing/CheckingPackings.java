@@ -2,10 +2,12 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
@@ -37,10 +39,9 @@ import java.util.stream.Stream;
 /** Asks the rules for movements about what a line has packed. Items that are not released yet are released with their packing. */
 @ApplicationScoped
 class CheckingPackings {
-    private static final String PACK = "pack";
 
     /** @param lists to be recorded in this order, if there is no fault */
-    record Plan(List<MovementList.Checked> lists, List<LineFault> faults) {}
+    record Plan(List<CheckedSteps> lists, List<LineFault> faults) {}
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
@@ -82,35 +83,32 @@ class CheckingPackings {
     Plan ofItems(List<PackedItem> items, Optional<PlaceInput> where) {
         Map<Code, IssuedItem> own =
                 ownItems(items.stream().map(PackedItem::code).toList());
-        long now = unitOfWork.now();
         Map<Integer, Refusal> refusals = new TreeMap<>();
-        List<MovementList.Row> releases = new ArrayList<>();
-        List<MovementList.Row> packings = new ArrayList<>();
+        List<Step> releases = new ArrayList<>();
+        List<Step> packings = new ArrayList<>();
         Set<Sscc> cases = new HashSet<>();
         for (PackedItem item : items) {
             if (!own.containsKey(item.code())) {
                 refusals.put(item.line(), new Refusal(item.code().value(), "line.not-own"));
                 continue;
             }
-            MovementList.Named named = new MovementList.Named(Optional.of(own.get(item.code())), "");
-            releases.add(new MovementList.Row(item.line(), named, where, now, item.lot()));
-            packings.add(new MovementList.Row(
-                    item.line(), named, where, now, item.inCase().value()));
+            Selection goods = Selection.Found.of(own.get(item.code()));
+            releases.add(new Step(item.line(), Action.Release.of(item.lot(), LotDays.NONE), goods, where));
+            packings.add(new Step(item.line(), Action.Pack.into(item.inCase().value()), goods, where));
             if (cases.add(item.inCase()) && item.pallet().isPresent()) {
-                // rows need different numbers, so that of a case is the negative line of its first item
-                packings.add(onPallet(-item.line(), item.inCase(), item.pallet().get(), where, now));
+                packings.add(onPallet(item.line(), item.inCase(), item.pallet().get(), where));
             }
         }
         Set<String> taken = inUse(cases.stream());
         items.stream()
                 .filter(item -> taken.contains(item.inCase().value()))
                 .forEach(item -> refusals.put(item.line(), numberInUse(item.inCase())));
-        packings.removeIf(row -> refusals.containsKey(Math.abs(row.row())));
-        MovementList.Checked packing = movements.checkAsReleased(new MovementList(PACK, packings));
-        packing.refusals().forEach((row, refused) -> refusals.putIfAbsent(Math.abs(row), refused.refusal()));
-        MovementList.Checked release = checkRelease(releases, refusals);
+        packings.removeIf(step -> refusals.containsKey(step.row()));
+        CheckedSteps checked = movements.check(Stream.concat(releases.stream(), Step.innermostFirst(packings).stream())
+                .toList());
+        refusals(checked).forEach(refusals::putIfAbsent);
         return new Plan(
-                List.of(release, packing),
+                List.of(checked),
                 items.stream()
                         .flatMap(item -> Stream.ofNullable(refusals.get(item.line()))
                                 .map(refusal -> new LineFault(item.line(), aboutOne(refusal, item.code()))))
@@ -119,12 +117,9 @@ class CheckingPackings {
 
     /** Recorded cases onto a pallet; a fault's line is the case's place in the list, from 1. */
     Plan ofCases(List<Sscc> cases, Sscc pallet, Optional<PlaceInput> where) {
-        long now = unitOfWork.now();
-        MovementList.Checked packing = movements.check(new MovementList(
-                PACK,
-                IntStream.range(0, cases.size())
-                        .mapToObj(at -> onPallet(at + 1, cases.get(at), pallet, where, now))
-                        .toList()));
+        CheckedSteps packing = movements.check(IntStream.range(0, cases.size())
+                .mapToObj(at -> onPallet(at + 1, cases.get(at), pallet, where))
+                .toList());
         return new Plan(
                 List.of(packing),
                 packing.refusals().entrySet().stream()
@@ -134,16 +129,13 @@ class CheckingPackings {
 
     /** Why one item cannot be packed, before its case has a number. */
     Optional<Refusal> ofItem(IssuedItem item, String lot, Optional<PlaceInput> where) {
-        Selection one = new Selection.Range(item.ref(), item.index(), item.index());
-        Map<Integer, Refusal> refusals = new HashMap<>();
-        checkRelease(
-                List.of(new MovementList.Row(
-                        1, new MovementList.Named(Optional.of(item), ""), where, unitOfWork.now(), lot)),
-                refusals);
-        return Stream.concat(
-                        movements.check(new PackGoods(one, Optional.empty(), Optional.empty(), where)).stream()
-                                .filter(refusal -> !refusal.code().equals(BlockReason.NOT_RELEASED.code())),
-                        refusals.values().stream())
+        Selection one = Selection.Found.of(item);
+        Action anyCase = new Action.Pack(unitOfWork.newId(), Action.Pack.Target.NEW, Optional.empty(), false);
+        return refusals(movements.check(List.of(
+                        new Step(1, Action.Release.of(lot, LotDays.NONE), one, where),
+                        new Step(1, anyCase, one, where))))
+                .values()
+                .stream()
                 .findFirst()
                 .map(refusal -> aboutOne(refusal, item.code()));
     }
@@ -152,30 +144,29 @@ class CheckingPackings {
         return new Refusal(number.value(), "line.number-in-use").withArguments(number.value());
     }
 
-    private static MovementList.Row onPallet(int row, Sscc inCase, Sscc pallet, Optional<PlaceInput> where, long now) {
-        return new MovementList.Row(
-                row, new MovementList.Named(Optional.empty(), inCase.value()), where, now, pallet.value());
+    private static Step onPallet(int row, Sscc inCase, Sscc pallet, Optional<PlaceInput> where) {
+        return new Step(row, Action.Pack.into(pallet.value()), Selection.Found.ofUnit(inCase.value()), where);
     }
 
     /** An item that is released already is only packed, unless the line names a lot that the record does not have for it. */
-    private MovementList.Checked checkRelease(List<MovementList.Row> rows, Map<Integer, Refusal> refusals) {
-        MovementList.Checked release = movements.check(new MovementList("release", rows));
+    private Map<Integer, Refusal> refusals(CheckedSteps checked) {
+        Map<Boolean, List<CheckedSteps.RefusedStep>> released = checked.refused().stream()
+                .collect(Collectors.partitioningBy(one -> one.refusal().code().equals(BlockReason.RELEASED.code())));
+        Map<Integer, Refusal> refusals = new HashMap<>();
+        released.getOrDefault(false, List.of())
+                .forEach(one -> refusals.putIfAbsent(one.step().row(), one.refusal()));
         Map<List<String>, BitSet> itemsOfLots = new HashMap<>();
-        for (MovementList.Row row : rows) {
-            MovementList.RowRefusal refused = release.refusals().get(row.row());
-            IssuedItem item = row.named().item().orElseThrow();
-            if (refused != null && !refused.refusal().code().equals(BlockReason.RELEASED.code())) {
-                refusals.putIfAbsent(row.row(), refused.refusal());
-            } else if (refused != null
-                    && !row.other().isEmpty()
-                    && !itemsOfLots
-                            .computeIfAbsent(List.of(item.ref(), row.other()), key -> inLot(item, row.other()))
-                            .get(item.index())) {
-                refusals.putIfAbsent(
-                        row.row(), new Refusal(item.code().value(), "line.other-lot").withArguments(row.other()));
-            }
+        for (CheckedSteps.RefusedStep one : released.getOrDefault(true, List.of())) {
+            IssuedItem item = ((Selection.Found) one.step().goods()).items().getFirst();
+            ((Action.Release) one.step().action())
+                    .lot()
+                    .filter(lot -> !itemsOfLots
+                            .computeIfAbsent(List.of(item.ref(), lot), key -> inLot(item, lot))
+                            .get(item.index()))
+                    .ifPresent(lot -> refusals.putIfAbsent(
+                            one.step().row(), new Refusal(item.code().value(), "line.other-lot").withArguments(lot)));
         }
-        return release;
+        return refusals;
     }
 
     /** The items of this one's batch that the record has in the lot. */

@@ -28,7 +28,10 @@ public class FillingCases {
                 new PackingIntoCases.Packed(
                         waiting.items(),
                         line.cases(),
-                        waiting.unit().map(Recorded.Unit::label).orElse(""));
+                        waiting.unit()
+                                .filter(last -> line.pallet())
+                                .map(Recorded.Unit::label)
+                                .orElse(""));
             case Recorded.NotRecorded not -> new PackingIntoCases.Stopped(not.refusals());
         };
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -139,7 +139,7 @@ public class PackingByFile implements JobHandler {
                 .map(PackedItem::ofStored)
                 .toList();
         Set<String> before = unitOfWork.inOwnDatabase(session -> labelled(session, items));
-        List<MovementList.Checked> lists = new ArrayList<>();
+        List<CheckedSteps> lists = new ArrayList<>();
         int done = 0;
         for (List<PackedItem> portion : portions(items)) {
             run.progress(done, items.size());

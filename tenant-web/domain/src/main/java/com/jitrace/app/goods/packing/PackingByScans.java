@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.Lots;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.Sscc;
@@ -169,7 +169,7 @@ public class PackingByScans {
     }
 
     /** Stores the next state together with its records, and then numbers a unit that has become full. */
-    private List<Refusal> advance(Station from, Station to, List<MovementList.Checked> lists) {
+    private List<Refusal> advance(Station from, Station to, List<CheckedSteps> lists) {
         List<Refusal> refusals = movements.recordAll(lists, session -> {
             if (!row(session).read().equals(Optional.of(from))) {
                 return Optional.of(new Refusal("", "line.two-scanners"));

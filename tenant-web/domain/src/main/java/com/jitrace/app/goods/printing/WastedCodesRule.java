@@ -7,6 +7,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,8 +23,8 @@ class WastedCodesRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("release");
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.PLAIN && act == Act.RELEASE;
     }
 
     @Override

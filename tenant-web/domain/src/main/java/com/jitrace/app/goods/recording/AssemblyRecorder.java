@@ -5,6 +5,7 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -32,10 +33,6 @@ import org.hibernate.Session;
 /** Writes what is built in, taken out, counted or scrapped. Its callers check permissions, bills of material and the rules for movements. */
 @ApplicationScoped
 public class AssemblyRecorder {
-    public static final String ASSEMBLE = "assemble";
-    public static final String DISASSEMBLE = "disassemble";
-    public static final String DESTROY = "destroy";
-    public static final String STOCK = "stock";
 
     /** A number of pieces of a lot. The lot is named by its id or, for an own lot, by its label. */
     public record Amount(String lot, long quantity) {}
@@ -94,7 +91,7 @@ public class AssemblyRecorder {
      * @param item the share that names the item
      */
     public Recorded build(
-            Session session, SignedIn who, String act, Optional<PlaceInput> where, BrandShare item, Work work) {
+            Session session, SignedIn who, Act act, Optional<PlaceInput> where, BrandShare item, Work work) {
         BrandShare share = new BrandShare(
                 item.party(),
                 item.own(),
@@ -111,7 +108,7 @@ public class AssemblyRecorder {
         return recording.write(session, who, recording.now(act, where), List.of(share), (one, details) -> {
             work.alongside().accept(session);
             Statement built =
-                    act.equals(ASSEMBLE) ? new Assemble(name, parts, details) : new Disassemble(name, parts, details);
+                    act == Act.ASSEMBLE ? new Assemble(name, parts, details) : new Disassemble(name, parts, details);
             return work.item().state().status().equals(ItemState.ISSUED)
                     ? List.of(new Commission(one.goods(), Optional.empty(), details), built)
                     : List.of(built);
@@ -122,7 +119,7 @@ public class AssemblyRecorder {
         return recording.write(
                 session,
                 who,
-                recording.now(DESTROY, where),
+                recording.now(Act.DESTROY, where),
                 items,
                 (share, details) -> List.of(new Destroy(share.goods(), details)));
     }
@@ -133,7 +130,7 @@ public class AssemblyRecorder {
         return recording.write(
                 session,
                 who,
-                recording.now(STOCK, where),
+                recording.now(Act.STOCK, where),
                 List.of(pieces),
                 (share, details) -> List.of(stock(lot, flow, details)));
     }
@@ -141,7 +138,7 @@ public class AssemblyRecorder {
     /** The same for a lot of the share's one product, by its printed label; a label that is not known yet opens a new lot. */
     public Recorded countLabelled(
             Session session, SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String label, Flow flow) {
-        return recording.write(session, who, recording.now(STOCK, where), List.of(pieces), (share, details) -> {
+        return recording.write(session, who, recording.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
             Lots.Named named = lots.named(session, share.products().iterator().next(), label);
             List<Statement> all = new ArrayList<>();
             named.opening().ifPresent(all::add);

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Reason;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,7 +42,7 @@ public class AuthorisationChoice {
     }
 
     /** The id of the authorisation that fits best; empty when the party never had one. */
-    Optional<String> best(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+    Optional<String> best(Session session, Act act, Optional<PlaceInput> where, BrandShare share) {
         RequiredScope scope = new RequiredScope(act, share.products(), where.map(PlaceInput::region), clock.millis());
         String party = share.party().id();
         return cache.ifPresent(session, ALL, List.of())
@@ -52,12 +53,12 @@ public class AuthorisationChoice {
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
-    public Optional<Refusal> refusal(Session session, String act, Optional<PlaceInput> where, BrandShare share) {
+    public Optional<Refusal> refusal(Session session, Act act, Optional<PlaceInput> where, BrandShare share) {
         return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
     }
 
     Optional<Refusal> refusal(
-            Session session, String act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+            Session session, Act act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
                 cache.get(session, ALL, List.of(), () -> List.copyOf(model.authorisations(session))),
                 partner.id(),
@@ -89,7 +90,7 @@ public class AuthorisationChoice {
     }
 
     /** What an authorisation has to cover. */
-    record RequiredScope(String act, Set<String> products, Optional<String> region, long time) {}
+    record RequiredScope(Act act, Set<String> products, Optional<String> region, long time) {}
 
     /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
     static Optional<CertifiedAuthorisation> authorisation(
@@ -107,7 +108,7 @@ public class AuthorisationChoice {
             return 0;
         } else if (scope.time() < auth.from() || scope.time() > auth.until()) {
             return 1;
-        } else if (!auth.acts().contains(scope.act())) {
+        } else if (!auth.acts().contains(scope.act().written())) {
             return 2;
         } else if (!scope.products().stream().allMatch(auth::covers)) {
             return 3;

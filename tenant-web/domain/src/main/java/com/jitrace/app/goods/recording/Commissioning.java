@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Commission;
 import com.jitrace.chain.entry.Details;
@@ -32,8 +33,6 @@ import org.hibernate.Session;
 public class Commissioning {
     /** Most entries that are signed as one batch. */
     public static final int ENTRIES_MAX = 500;
-
-    private static final String COMMISSION = "commission";
 
     /**
      * Items with one common record.
@@ -89,7 +88,7 @@ public class Commissioning {
         return role.own()
                 ? Optional.empty()
                 : authorisations
-                        .refusal(session, COMMISSION, where, role.party(), Set.of(role.product()))
+                        .refusal(session, Act.COMMISSION, where, role.party(), Set.of(role.product()))
                         .flatMap(Refusal::region);
     }
 
@@ -103,7 +102,7 @@ public class Commissioning {
                 new Goods.Loose(items.subList(0, 1)),
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
-        Optional<Details> details = detailsFactory.of(session, recording.now(COMMISSION, where), share);
+        Optional<Details> details = detailsFactory.of(session, recording.now(Act.COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }
@@ -114,7 +113,8 @@ public class Commissioning {
                     Optional.empty(),
                     details.get().withDoc(pieces.get(i).doc())));
         }
-        return Optional.of(outbox.add(session, who.organisation(), role.party().id(), COMMISSION, who, statements));
+        return Optional.of(
+                outbox.add(session, who.organisation(), role.party().id(), Act.COMMISSION.written(), who, statements));
     }
 
     private static BatchItems items(Piece piece) {

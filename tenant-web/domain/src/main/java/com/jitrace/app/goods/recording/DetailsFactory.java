@@ -3,18 +3,25 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.document.Commitments;
-import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Place;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** Builds the details of a statement: its time, its place with the commitment to the city, and the authorisation that fits best. */
 @ApplicationScoped
 class DetailsFactory {
+
     private final AuthorisationChoice authorisations;
     private final Commitments commitments;
 
@@ -25,31 +32,68 @@ class DetailsFactory {
     }
 
     /** The details of every statement about this share; empty when the party never had an authorisation. */
-    Optional<Details> of(Session session, Recording.Event act, BrandShare share) {
-        Details details = Details.none().withAt(act.at());
-        if (act.where().isPresent()) {
-            details = details.withPlace(place(session, act.where().get(), act));
-        }
-        StepDocument document = act.documents().get(share.party().tenant());
-        if (document != null) {
-            details = details.withDoc(commitments.createCommitment(session, document.json()));
-        }
-        if (share.own()) {
-            return Optional.of(details);
-        }
-        return authorisations.best(session, act.name(), act.where(), share).map(details::withAuth);
+    Optional<Details> of(Session session, Recording.Event event, BrandShare share) {
+        Series series = series(session);
+        Optional<Details> details = series.of(event, share);
+        series.storeOpenings();
+        return details;
     }
 
-    /** Without a commitment a sale has the day of UTC (docs/spec/proof.md), so it gets one whenever its own day is another. */
-    private Place place(Session session, PlaceInput where, Recording.Event act) {
-        Place coarse = Place.of(where.region());
-        LocalDate day = TimeZones.day(act.at(), where.region());
-        if (where.city().isEmpty() && (!act.name().equals("sell") || day.equals(TimeZones.day(act.at(), "")))) {
-            return coarse;
+    Series series(Session session) {
+        return new Series(session);
+    }
+
+    /** Makes the details of many statements with few queries. */
+    final class Series {
+        private final Session session;
+        private final List<Opening> openings = new ArrayList<>();
+        private final Map<List<Object>, Details> byEventAndParty = new HashMap<>();
+        private final Map<List<Object>, Optional<String>> chosen = new HashMap<>();
+
+        private Series(Session session) {
+            this.session = session;
         }
-        return new Place(
-                coarse.country(),
-                coarse.region(),
-                Optional.of(commitments.createCommitment(session, where.content(day.toString()))));
+
+        Optional<Details> of(Recording.Event event, BrandShare share) {
+            Details details =
+                    byEventAndParty.computeIfAbsent(List.of(event, share.party().id()), first -> details(event));
+            return share.own()
+                    ? Optional.of(details)
+                    : chosen.computeIfAbsent(
+                                    List.of(
+                                            event.act(),
+                                            event.where().map(PlaceInput::region),
+                                            share.party().id(),
+                                            share.products()),
+                                    first -> authorisations.best(session, event.act(), event.where(), share))
+                            .map(details::withAuth);
+        }
+
+        void storeOpenings() {
+            Opening.insertMissing(session, openings);
+        }
+
+        private Details details(Recording.Event event) {
+            return new Details(
+                    Optional.empty(),
+                    Optional.of(event.at()),
+                    event.where().map(where -> place(where, event)),
+                    event.document().map(this::commit));
+        }
+
+        /** Without a commitment a sale has the day of UTC (docs/spec/proof.md), so it gets one whenever its own day is another. */
+        private Place place(PlaceInput where, Recording.Event event) {
+            Place coarse = Place.of(where.region());
+            LocalDate day = TimeZones.day(event.at(), where.region());
+            if (where.city().isEmpty() && (event.act() != Act.SELL || day.equals(TimeZones.day(event.at(), "")))) {
+                return coarse;
+            }
+            return new Place(coarse.country(), coarse.region(), Optional.of(commit(where.content(day.toString()))));
+        }
+
+        private String commit(CanonicalJson value) {
+            openings.add(commitments.commitTo(value));
+            return openings.getLast().commitment();
+        }
     }
 }

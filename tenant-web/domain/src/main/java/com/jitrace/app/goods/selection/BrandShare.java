@@ -1,11 +1,16 @@
 package com.jitrace.app.goods.selection;
 
+import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One brand's share of a selection: one entry, signed by the party as which this organisation acts for that brand.
@@ -48,6 +53,46 @@ public record BrandShare(Party party, boolean own, Goods goods, Set<String> prod
                 goods,
                 products,
                 parts.stream().mapToInt(BrandShare::count).sum());
+    }
+
+    /** The loose items of each brand together, each once and in as few shares as possible; then the units. */
+    public static List<BrandShare> joined(List<BrandShare> shares) {
+        if (shares.size() <= 1) {
+            return shares;
+        }
+        List<BrandShare> all = new ArrayList<>();
+        shares.stream()
+                .filter(share -> share.unit().isEmpty())
+                .collect(Collectors.groupingBy(share -> share.party.id(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(
+                        some -> all.addAll(together(some.getFirst().goods, some).with(itemsOf(some))));
+        shares.stream().filter(share -> share.unit().isPresent()).forEach(all::add);
+        return all;
+    }
+
+    /** The loose items of the shares, joined. */
+    public static List<BatchItems> itemsOf(List<BrandShare> shares) {
+        return shares.size() == 1
+                ? shares.getFirst().items()
+                : ItemLists.joined(shares.stream().flatMap(share -> share.items().stream()));
+    }
+
+    static List<BrandShare> portions(Party party, Set<String> products, List<BatchItems> items) {
+        boolean own = party.tenant().equals(party.organisation());
+        return ItemLists.portions(items).stream()
+                .map(some -> new BrandShare(party, own, new Goods.Loose(some), products, ItemLists.count(some)))
+                .toList();
+    }
+
+    /** These joined items in place of its goods, in as many shares as they need entries. */
+    public List<BrandShare> with(List<BatchItems> others) {
+        return portions(party, products, others);
+    }
+
+    /** The id of the unit that it names. */
+    public Optional<String> unit() {
+        return goods instanceof Goods.OfUnit unit ? Optional.of(unit.unit()) : Optional.empty();
     }
 
     /** The same share with only some of its goods. */

@@ -9,8 +9,4 @@ public record ResolvedSelection(List<BrandShare> shares, List<Refusal> refusals)
         shares = List.copyOf(shares);
         refusals = List.copyOf(refusals);
     }
-
-    static ResolvedSelection nothing(String subject, String code) {
-        return new ResolvedSelection(List.of(), List.of(new Refusal(subject, code)));
-    }
 }

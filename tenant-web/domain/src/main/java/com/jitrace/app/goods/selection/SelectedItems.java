@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,18 +33,19 @@ public final class SelectedItems {
     private final Map<OrganisationId, Set<String>> products =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
     private final List<Refusal> refusals = new ArrayList<>();
-    private final Set<String> units = new LinkedHashSet<>();
 
     private SelectedItems() {}
 
     public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodes visibleCodes) {
         SelectedItems selected = new SelectedItems();
-        if (selection instanceof Selection.Codes codes) {
-            selected.addCodes(codes.typed(), self, visibleCodes);
-        } else if (selection instanceof Selection.OfRanges some) {
-            selected.addItems(some.items(), self, visibleCodes);
-        } else {
-            selected.addRange((Selection.Range) selection, self, visibleCodes);
+        switch (selection) {
+            case Selection.Codes codes -> selected.addCodes(codes.typed(), self, visibleCodes);
+            case Selection.Found found -> found.items().forEach(selected::addItem);
+            case Selection.OfRanges some -> selected.addItems(some.items(), self, visibleCodes);
+            case Selection.Range range -> selected.addRange(range, self, visibleCodes);
+            case Selection.OfUnit unit -> {
+                // it names no item
+            }
         }
         return selected;
     }
@@ -61,7 +61,6 @@ public final class SelectedItems {
         List<Code> read = new ArrayList<>();
         for (String text : typed) {
             if (isUnit(text)) {
-                units.add(text.trim());
                 continue;
             }
             Optional<Code> code = LabelText.code(text);
@@ -76,12 +75,16 @@ public final class SelectedItems {
             if (item == null) {
                 refusals.add(new Refusal(code.value(), "capture.unknown-code"));
             } else {
-                indices.computeIfAbsent(item.brand(), brand -> new TreeMap<>())
-                        .computeIfAbsent(item.ref(), ref -> new TreeSet<>())
-                        .add(item.index());
-                products.computeIfAbsent(item.brand(), brand -> new TreeSet<>()).add(item.productId());
+                addItem(item);
             }
         }
+    }
+
+    private void addItem(IssuedItem item) {
+        indices.computeIfAbsent(item.brand(), brand -> new TreeMap<>())
+                .computeIfAbsent(item.ref(), ref -> new TreeSet<>())
+                .add(item.index());
+        products.computeIfAbsent(item.brand(), brand -> new TreeSet<>()).add(item.productId());
     }
 
     /**
@@ -90,11 +93,6 @@ public final class SelectedItems {
      */
     public static boolean isUnit(String text) {
         return Sscc.read(text).isPresent() || UNIT.matcher(text.trim()).matches();
-    }
-
-    /** The units among the codes, as they were typed, without duplicates. */
-    Set<String> units() {
-        return units;
     }
 
     private String mistyped(String text, OrganisationId self, VisibleCodes visibleCodes) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.selection;
 
+import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.sync.readmodel.Run;
@@ -10,6 +11,38 @@ import java.util.stream.Stream;
 
 /** Which items a user means. */
 public sealed interface Selection {
+
+    /** The cases and pallets that it names, by SSCC or id, each once. */
+    default List<String> units() {
+        return switch (this) {
+            case Codes codes ->
+                codes.typed().stream()
+                        .limit(Codes.CODES_MAX)
+                        .filter(SelectedItems::isUnit)
+                        .map(String::trim)
+                        .distinct()
+                        .toList();
+            case OfUnit unit -> List.of(unit.unit());
+            default -> List.of();
+        };
+    }
+
+    /** Whether it names items by their codes, which shows that somebody had them in hand. Their numbers are public. */
+    default boolean isScanned() {
+        return this instanceof Codes || this instanceof Found;
+    }
+
+    /** Codes that the door has looked up already, by {@link VisibleCodes}, and units by their SSCC or id. */
+    record Found(List<IssuedItem> items, List<String> units) implements Selection {
+        public static Found of(IssuedItem item) {
+            return new Found(List.of(item), List.of());
+        }
+
+        public static Found ofUnit(String name) {
+            return new Found(List.of(), List.of(name));
+        }
+    }
+
     /** Codes as scanned, typed or pasted, one item each. Links to codes are read as codes; an SSCC or a unit's id stands for the unit's contents. */
     record Codes(List<String> typed) implements Selection {
         /** Most codes in one request. */

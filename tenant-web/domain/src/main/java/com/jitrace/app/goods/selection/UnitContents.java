@@ -1,12 +1,14 @@
 package com.jitrace.app.goods.selection;
 
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,75 +16,75 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Finds the units that an organisation may see and what is in them, packings that are still pending included. */
+/** Finds the units that an organisation may see and what is in them, its pending steps included. */
 @ApplicationScoped
 class UnitContents {
-    private static final int ON_THE_WAY_MAX = 200;
+
+    record Content(String unit, List<BatchItems> items) {}
 
     private final Databases databases;
     private final Organisations organisations;
     private final UnitLabels labels;
-    private final Outbox outbox;
+    private final ExpectedGoodsReader reader;
     private final Projector projector;
 
     @Inject
     UnitContents(
-            Databases databases, Organisations organisations, UnitLabels labels, Outbox outbox, Projector projector) {
+            Databases databases,
+            Organisations organisations,
+            UnitLabels labels,
+            ExpectedGoodsReader reader,
+            Projector projector) {
         this.databases = databases;
         this.organisations = organisations;
         this.labels = labels;
-        this.outbox = outbox;
+        this.reader = reader;
         this.projector = projector;
     }
 
-    /** The contents of a unit: the batches of its items, and the number of items. */
-    record Content(String unit, Set<String> refs, int count) {}
-
-    Pieces pieces(OrganisationId self, BrandShare share) {
+    List<BatchItems> items(OrganisationId self, BrandShare share) {
         return share.goods() instanceof Goods.OfUnit unit
-                ? databases.of(
-                        self,
-                        session -> new PackedGoods(session, outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX))
-                                .pieces(unit.unit()))
-                : Pieces.ofItems(share.items());
+                ? read(self, List.of(unit.unit())).contents(unit.unit())
+                : share.items();
     }
 
-    /** The ids of the units that this organisation may see, by the id or SSCC that was given. */
-    Map<String, String> ids(OrganisationId self, Collection<String> named) {
-        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
-        return databases.of(self, session -> {
-            PackedGoods packed = new PackedGoods(session, outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX));
-            Map<String, String> ids = labels.units(session, named);
-            ids.values().removeIf(unit -> !packed.isKnownTo(unit, own));
-            return ids;
-        });
-    }
-
-    /** The contents of units by the name that was given; unknown ones are left out. */
+    /** The contents of units by the id or SSCC that was given; unknown ones are left out. */
     Map<String, Content> of(OrganisationId self, Collection<String> named) {
-        Map<String, Content> contents = contents(self, named);
-        if (contents.size() < Set.copyOf(named).size()) {
-            // the read model may not have a very recent shipment yet
-            projector.follow(self);
-            return contents(self, named);
+        Map<String, String> ids = databases.read(self, session -> labels.units(session, named));
+        Map<String, Content> contents = new LinkedHashMap<>();
+        if (!ids.isEmpty()) {
+            ExpectedGoods goods = read(self, ids.values());
+            ids.forEach((name, unit) ->
+                    visible(self, goods, unit).ifPresent(items -> contents.put(name, new Content(unit, items))));
         }
         return contents;
     }
 
-    private Map<String, Content> contents(OrganisationId self, Collection<String> named) {
-        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
-        return databases.of(self, session -> {
-            Map<String, Content> contents = new LinkedHashMap<>();
-            PackedGoods packed = new PackedGoods(session, outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX));
-            labels.units(session, named).forEach((name, unit) -> {
-                if (packed.isKnownTo(unit, own)) {
-                    contents.put(name, new Content(unit, packed.refs(unit), packed.count(unit)));
-                }
-            });
+    /** The same, also for a shipment that is too recent for the read model. */
+    Map<String, Content> ofNewest(OrganisationId self, Collection<String> named) {
+        Map<String, Content> contents = of(self, named);
+        if (contents.size() == Set.copyOf(named).size()) {
             return contents;
-        });
+        }
+        projector.follow(self);
+        return of(self, named);
+    }
+
+    /** An organisation sees a unit if it knows items in it, holds it or is its addressee. */
+    Optional<List<BatchItems>> visible(OrganisationId self, ExpectedGoods goods, String unit) {
+        List<BatchItems> items = goods.contents(unit);
+        return goods.topmost(unit)
+                .map(top -> List.of(top.custody().custodian(), top.custody().addressee()))
+                .filter(parties -> !items.isEmpty()
+                        || organisations.parties(self).stream().map(Party::id).anyMatch(parties::contains))
+                .map(parties -> items);
+    }
+
+    private ExpectedGoods read(OrganisationId self, Collection<String> units) {
+        return databases.read(
+                self, session -> reader.read(session, new ExpectedGoodsReader.Wanted(List.of(), units, false)));
     }
 }

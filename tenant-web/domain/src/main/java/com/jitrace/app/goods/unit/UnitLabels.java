@@ -4,11 +4,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.Units;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -26,17 +24,18 @@ import org.hibernate.Session;
 /** The labels of units. An organisation finds a unit by its SSCC if it packed the unit or was the addressee of its shipment. */
 @ApplicationScoped
 public class UnitLabels {
+
+    private static final Duration NUMBER_RESERVED = Duration.ofDays(365);
+
     private final Databases databases;
     private final Organisations organisations;
     private final Clock clock;
-    private final Commitments commitments;
 
     @Inject
-    UnitLabels(Databases databases, Organisations organisations, Clock clock, Commitments commitments) {
+    UnitLabels(Databases databases, Organisations organisations, Clock clock) {
         this.databases = databases;
         this.organisations = organisations;
         this.clock = clock;
-        this.commitments = commitments;
     }
 
     /** The unit with this id (32 hex digits) or with this SSCC on its label; the newest one, if a number was used again. */
@@ -60,7 +59,6 @@ public class UnitLabels {
         names.forEach(name -> Sscc.read(name).ifPresent(sscc -> numbers.put(name, sscc.value())));
         Map<String, String> newest = new HashMap<>();
         if (!numbers.isEmpty()) {
-            session.flush();
             Sql.of("SELECT sscc, unit_id FROM unit_label WHERE sscc IN (?) ORDER BY created_at", numbers.values())
                     .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
                     .forEach(label -> newest.put(label.getKey(), label.getValue()));
@@ -81,23 +79,33 @@ public class UnitLabels {
     }
 
     /** Whether a unit got this number within the year for which GS1 forbids to use it again. */
-    public boolean isRecent(Session session, Sscc sscc) {
+    private boolean isRecent(Session session, Sscc sscc) {
         return unit(session, sscc.value())
-                .filter(unit -> session.find(UnitLabel.class, unit).createdAt()
-                        > clock.millis() - Duration.ofDays(365).toMillis())
+                .filter(unit ->
+                        session.find(UnitLabel.class, unit).createdAt() > clock.millis() - NUMBER_RESERVED.toMillis())
                 .isPresent();
     }
 
-    /** Stores the label of a new unit, and returns the commitment to its SSCC for the packing's entry. */
-    public String labelNewUnit(Session session, String unit, Sscc sscc) {
-        keep(session, unit, sscc);
-        return commitments.createCommitment(session, CanonicalJson.EMPTY.with("sscc", sscc.value()));
+    /** Those of these numbers that a unit got within that year. */
+    public Set<String> recentAmong(Session session, Collection<String> numbers) {
+        return numbers.isEmpty()
+                ? Set.of()
+                : Set.copyOf(Sql.of(
+                                "SELECT sscc FROM unit_label WHERE sscc IN (?) AND created_at > ?",
+                                numbers,
+                                clock.millis() - NUMBER_RESERVED.toMillis())
+                        .texts(session));
     }
 
-    public void keep(Session session, String unit, Sscc sscc) {
-        if (session.find(UnitLabel.class, unit) == null) {
-            session.persist(new UnitLabel(unit, sscc, clock.millis()));
-        }
+    /** Stores labels by the ids of their units. A unit that has one keeps it. */
+    public void keepAll(Session session, Map<String, Sscc> labels) {
+        Sql.insert(
+                session,
+                "INSERT INTO unit_label (unit_id, sscc, created_at)",
+                labels.entrySet().stream()
+                        .map(label -> List.of(label.getKey(), label.getValue().value(), clock.millis()))
+                        .toList(),
+                " ON DUPLICATE KEY UPDATE unit_id = unit_id");
     }
 
     /** A copied number must not hide a unit that is in use here, so its label counts as the older one. */

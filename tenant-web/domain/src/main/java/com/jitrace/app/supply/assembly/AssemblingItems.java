@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ public class AssemblingItems {
         AsBuilt built = compare(bench, picked, whole);
         return built.refusals().isEmpty() && bench.item().isPresent()
                 ? movements.build(
-                        AssemblyRecorder.ASSEMBLE,
+                        Act.ASSEMBLE,
                         work(
                                 bench,
                                 step(
@@ -196,7 +197,7 @@ public class AssemblingItems {
         }
         return refusals.isEmpty() && bench.item().isPresent()
                 ? movements.build(
-                        AssemblyRecorder.DISASSEMBLE,
+                        Act.DISASSEMBLE,
                         work(
                                 bench,
                                 step(

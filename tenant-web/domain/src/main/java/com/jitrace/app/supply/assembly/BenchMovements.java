@@ -18,6 +18,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,7 +59,7 @@ class BenchMovements {
     }
 
     /** Builds parts into the item, or takes them out; the holder of the item then holds them. */
-    Recorded build(String act, AssemblyRecorder.Work work, Optional<PlaceInput> where) {
+    Recorded build(Act act, AssemblyRecorder.Work work, Optional<PlaceInput> where) {
         SignedIn who = unitOfWork.user();
         AssemblySnapshot.Piece item = work.item();
         if (!work.parts().stream().allMatch(part -> part.brand().equals(item.brand()))) {
@@ -93,7 +94,7 @@ class BenchMovements {
         if (!resolved.refusals().isEmpty()) {
             return new Recorded.NotRecorded(resolved.refusals());
         }
-        return record(AssemblyRecorder.DESTROY, where, resolved.shares(), session -> {
+        return record(Act.DESTROY, where, resolved.shares(), session -> {
             Recorded recorded = recorder.scrap(session, who, where, resolved.shares());
             if (recorded instanceof Recorded.Waiting) {
                 alongside.accept(session);
@@ -110,7 +111,7 @@ class BenchMovements {
                 .map(found -> Set.of(found.productId()))
                 .orElse(Set.of()));
         return record(
-                AssemblyRecorder.STOCK,
+                Act.STOCK,
                 where,
                 List.of(pieces(party, product, flow)),
                 session -> recorder.count(session, who, where, pieces(party, Set.of(), flow), lot, flow));
@@ -121,7 +122,7 @@ class BenchMovements {
         SignedIn who = unitOfWork.user();
         BrandShare pieces = pieces(party, Set.of(product), flow);
         return record(
-                AssemblyRecorder.STOCK,
+                Act.STOCK,
                 where,
                 List.of(pieces),
                 session -> recorder.countLabelled(session, who, where, pieces, label, flow));
@@ -133,10 +134,9 @@ class BenchMovements {
     }
 
     private Recorded record(
-            String act, Optional<PlaceInput> where, List<BrandShare> shares, Function<Session, Recorded> write) {
+            Act act, Optional<PlaceInput> where, List<BrandShare> shares, Function<Session, Recorded> write) {
         OrganisationId self = unitOfWork.user().organisation();
-        Ruling ruling =
-                rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares), refusal -> false);
+        Ruling ruling = rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
         if (!ruling.refusals().isEmpty()) {
             return new Recorded.NotRecorded(ruling.refusals());
         }

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -72,7 +73,7 @@ public class CheckingItems {
             return Optional.of("assembly.item-not-here");
         }
         BlockReason obstacle = unfinished
-                .among(session, "sell", item.ref(), new Run.Span(item.index(), item.index()))
+                .among(session, Act.SELL, item.ref(), new Run.Span(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");

@@ -7,6 +7,7 @@ import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -52,7 +53,7 @@ public class UnfinishedItems implements UnfinishedGoods {
     }
 
     @Override
-    public Map<Integer, BlockReason> among(Session session, String act, String ref, Run.Span items) {
+    public Map<Integer, BlockReason> among(Session session, Act act, String ref, Run.Span items) {
         String product =
                 model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
         List<Version> bills = versions(session, product);
@@ -61,7 +62,7 @@ public class UnfinishedItems implements UnfinishedGoods {
         }
         Map<Integer, BlockReason> found = ofMadeItems(session, ref, items);
         List<Integer> incomplete = incomplete(session, bills, ref, items);
-        if (!incomplete.isEmpty() && act.equals("ship") && isBuiltByPartners(session, product)) {
+        if (!incomplete.isEmpty() && act == Act.SHIP && isBuiltByPartners(session, product)) {
             incomplete.forEach(index -> found.remove(index, BlockReason.UNCHECKED));
         } else {
             incomplete.forEach(index -> found.put(index, BlockReason.INCOMPLETE));

@@ -17,6 +17,7 @@ import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -79,7 +80,7 @@ public class ClearingGates {
             return new NotCleared("receiving.words");
         }
         OwnParties self = finding.self(unitOfWork.user().organisation());
-        Optional<Refusal> refusal = refusal(self, GateMovement.SHIP, session -> waiting(session, self, goods));
+        Optional<Refusal> refusal = refusal(self, Act.SHIP, session -> waiting(session, self, goods));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
@@ -106,7 +107,7 @@ public class ClearingGates {
     }
 
     /** Asks the rules for movements, before the gates are locked. */
-    private Optional<Refusal> refusal(OwnParties self, String act, Function<Session, Optional<WaitingGoods>> find) {
+    private Optional<Refusal> refusal(OwnParties self, Act act, Function<Session, Optional<WaitingGoods>> find) {
         if (!finding.hasRules(act)) {
             return Optional.empty();
         }
@@ -172,7 +173,7 @@ public class ClearingGates {
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
         OwnParties self = finding.self(unitOfWork.user().organisation());
-        Optional<Refusal> refusal = refusal(self, GateMovement.RECEIVE, session -> waiting(session, self, unit));
+        Optional<Refusal> refusal = refusal(self, Act.RECEIVE, session -> waiting(session, self, unit));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }

@@ -11,6 +11,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -53,14 +54,14 @@ class FactFinding {
     }
 
     /** Whether any rule for movements applies to this act at a gate; it needs no query. */
-    boolean hasRules(String act) {
+    boolean hasRules(Act act) {
         return rules.anyAppliesTo(Movement.Procedure.GATE, act);
     }
 
     /** What the rules for movements have against it. Call it outside transactions. */
     Optional<Refusal> refusal(OrganisationId self, GateMovement movement) {
         return organisations.findParty(self, self).stream()
-                .flatMap(brand -> rules.refusals(self, movement.by(brand)).stream())
+                .flatMap(brand -> rules.firstRefusals(self, movement.by(brand)).stream())
                 .findFirst();
     }
 

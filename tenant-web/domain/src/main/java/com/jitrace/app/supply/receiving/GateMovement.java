@@ -6,6 +6,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Goods;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +15,10 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** A receipt or a return shipment that a gate may record. It is read before the gates are locked, because rules run outside transactions. */
-record GateMovement(String act, String region, Goods goods, List<KnownPart> parts) {
-    static final String RECEIVE = "receive";
-    static final String SHIP = "ship";
+record GateMovement(Act act, String region, Goods goods, List<KnownPart> parts) {
 
     /** Empty when there is no such gate or nothing to move. */
-    static Optional<GateMovement> at(Session session, String gate, String act, Goods goods, List<KnownPart> parts) {
+    static Optional<GateMovement> at(Session session, String gate, Act act, Goods goods, List<KnownPart> parts) {
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate)))

@@ -19,6 +19,7 @@ import com.jitrace.app.supply.gate.GateParts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -198,7 +199,7 @@ public class OverridingDecisions implements Decidable {
     /** A second person cannot overrule a rule for movements. */
     @Override
     public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
-        if (!finding.hasRules(GateMovement.RECEIVE)) {
+        if (!finding.hasRules(Act.RECEIVE)) {
             return Optional.empty();
         }
         OwnParties self = finding.self(decider.organisation());
@@ -206,7 +207,7 @@ public class OverridingDecisions implements Decidable {
             GateScan scan = session.find(GateScan.class, request.content().text("scan"));
             PartItem item = scan.item().orElseThrow();
             List<KnownPart> part = finding.certified(session, self, item.ref(), item.index());
-            return GateMovement.at(session, scan.gateId(), GateMovement.RECEIVE, item.goods(), part);
+            return GateMovement.at(session, scan.gateId(), Act.RECEIVE, item.goods(), part);
         });
         return receipt.flatMap(one -> finding.refusal(self.organisation(), one))
                 .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));

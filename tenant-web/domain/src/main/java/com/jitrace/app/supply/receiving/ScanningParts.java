@@ -22,6 +22,7 @@ import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -159,7 +160,7 @@ public class ScanningParts {
                                 unit.stream()
                                         .flatMap(found -> found.parts().stream())
                                         .map(KnownPart::item))),
-                finding.hasRules(GateMovement.RECEIVE) ? receipt(session, gate, part, unit) : Optional.empty());
+                finding.hasRules(Act.RECEIVE) ? receipt(session, gate, part, unit) : Optional.empty());
     }
 
     private static Optional<GateMovement> receipt(
@@ -168,13 +169,13 @@ public class ScanningParts {
             return GateMovement.at(
                     session,
                     gate,
-                    GateMovement.RECEIVE,
+                    Act.RECEIVE,
                     Goods.unit(unit.get().id()),
                     unit.get().parts());
         }
         return part.isEmpty()
                 ? Optional.empty()
-                : GateMovement.at(session, gate, GateMovement.RECEIVE, KnownPart.goods(part), part);
+                : GateMovement.at(session, gate, Act.RECEIVE, KnownPart.goods(part), part);
     }
 
     private static String names(Session session, Stream<PartItem> parts) {

@@ -23,13 +23,19 @@ public class Commitments {
 
     /** Commits to a value: stores its salt and content, and returns the commitment for the chain. */
     public String createCommitment(Session session, CanonicalJson value) {
+        Opening opening = commitTo(value);
+        Opening.insertMissing(session, List.of(opening));
+        return opening.commitment();
+    }
+
+    /** The same for a caller that stores many openings at once. */
+    public Opening commitTo(CanonicalJson value) {
         byte[] salt = new byte[com.jitrace.chain.merkle.Opening.SALT_BYTES];
         random.nextBytes(salt);
         String commitment = new com.jitrace.chain.merkle.Opening(salt, value.canonical())
                 .commitment()
                 .hex();
-        Opening.insertMissing(session, List.of(new Opening(commitment, salt, value.toString(), clock.millis())));
-        return commitment;
+        return new Opening(commitment, salt, value.toString(), clock.millis());
     }
 
     /** Salt and content of a commitment, unless they were erased. */

@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Queries about packed units, in the caller's transaction. */
 public record Units(Session session) {
+
+    private static final int IDS_PER_QUERY_MAX = 500;
+
     public Optional<PackedUnit> find(String id) {
         return Optional.ofNullable(session.find(PackedUnit.class, id));
     }
@@ -33,6 +37,33 @@ public record Units(Session session) {
         return session.createQuery("from PackedUnit u where u.inside = :unit order by u.id", PackedUnit.class)
                 .setParameter("unit", id)
                 .list();
+    }
+
+    /** Unknown ones are left out. */
+    public List<PackedUnit> findAll(List<String> ids) {
+        return session.findMultiple(PackedUnit.class, ids).stream()
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The units directly inside these. */
+    public List<PackedUnit> insideAny(List<String> ids) {
+        return byUnits("from PackedUnit u where u.inside in (:units)", PackedUnit.class, ids);
+    }
+
+    /** The runs of items directly inside these. */
+    public List<ItemRun> directlyInAny(List<String> ids) {
+        return byUnits("from ItemRun r where r.unit in (:units)", ItemRun.class, ids);
+    }
+
+    private <T> List<T> byUnits(String query, Class<T> type, List<String> ids) {
+        List<T> all = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += IDS_PER_QUERY_MAX) {
+            all.addAll(session.createQuery(query, type)
+                    .setParameterList("units", ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY_MAX)))
+                    .list());
+        }
+        return all;
     }
 
     /** The unit and all units inside it, at any depth. */

@@ -2,10 +2,12 @@ package com.jitrace.app.goods.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Details;
@@ -42,48 +44,48 @@ class CustodyCheckTest {
     void whatIsNotReleasedYetIsNamedByItsStretch() {
         know(0, 9, issued());
         know(10, 19, heldBy(BRAND));
-        assertThat(brand("ship", 5, 12)).containsExactly("T2B75/5-9 NOT_RELEASED");
-        assertThat(brand("release", 5, 12)).containsExactly("T2B75/10-12 RELEASED");
-        assertThat(brand("pack", 9, 9)).containsExactly("T2B75/9 NOT_RELEASED");
+        assertThat(brand(Act.SHIP, 5, 12)).containsExactly("T2B75/5-9 NOT_RELEASED");
+        assertThat(brand(Act.RELEASE, 5, 12)).containsExactly("T2B75/10-12 RELEASED");
+        assertThat(brand(Act.PACK, 9, 9)).containsExactly("T2B75/9 NOT_RELEASED");
     }
 
     @Test
     void anOwnStepThatIsOnItsWayCountsAsDone() {
         know(0, 99, issued());
         on(BRAND, new Release(items(0, 49), Optional.empty(), HERE));
-        assertThat(brand("ship", 0, 49)).isEmpty();
-        assertThat(brand("ship", 0, 50)).containsExactly("T2B75/50 NOT_RELEASED");
+        assertThat(brand(Act.SHIP, 0, 49)).isEmpty();
+        assertThat(brand(Act.SHIP, 0, 50)).containsExactly("T2B75/50 NOT_RELEASED");
         on(BRAND, new Ship(items(0, 9), SHOP, HERE));
-        assertThat(brand("sell", 8, 11)).containsExactly("T2B75/8-9 UNDER_WAY " + SHOP);
+        assertThat(brand(Act.SELL, 8, 11)).containsExactly("T2B75/8-9 UNDER_WAY " + SHOP);
         on(BRAND, new Sell(items(20, 20), HERE));
-        assertThat(brand("sell", 20, 20)).containsExactly("T2B75/20 SOLD");
-        assertThat(brand("return", 20, 21)).containsExactly("T2B75/21 NOT_SOLD");
+        assertThat(brand(Act.SELL, 20, 20)).containsExactly("T2B75/20 SOLD");
+        assertThat(brand(Act.RETURN, 20, 21)).containsExactly("T2B75/21 NOT_SOLD");
     }
 
     @Test
     void whatAnOwnStepChangesInAnUnforeseenWayIsLeftToTheValidators() {
         know(0, 9, heldBy(BRAND).withStatus(ItemState.SOLD));
         on(BRAND, new Correct(items(0, 4), new EntryName("0".repeat(64), 0), HERE));
-        assertThat(brand("sell", 0, 9)).containsExactly("T2B75/5-9 SOLD");
+        assertThat(brand(Act.SELL, 0, 9)).containsExactly("T2B75/5-9 SOLD");
     }
 
     @Test
     void aHolderIsToldWhatHeMayNotTouch() {
         know(0, 9, heldBy(SHOP));
         know(10, 19, heldBy(BRAND).withAddressee(SHOP));
-        assertThat(shop("sell", 0, 25)).containsExactly("T2B75/10-19 TO_RECEIVE", "T2B75/20-25 NOT_HELD");
-        assertThat(shop("receive", 0, 25)).containsExactly("T2B75/0-9 HELD", "T2B75/20-25 NOT_SENT");
+        assertThat(shop(Act.SELL, 0, 25)).containsExactly("T2B75/10-19 TO_RECEIVE", "T2B75/20-25 NOT_HELD");
+        assertThat(shop(Act.RECEIVE, 0, 25)).containsExactly("T2B75/0-9 HELD", "T2B75/20-25 NOT_SENT");
         on(SHOP, new Receive(items(10, 19), HERE));
-        assertThat(shop("sell", 10, 19)).isEmpty();
+        assertThat(shop(Act.SELL, 10, 19)).isEmpty();
     }
 
     @Test
     void whatAPartnerWasNotToldIsNotHeldAgainstIt() {
         know(0, 9, heldBy(BRAND).withStatus(ItemState.SOLD));
-        assertThat(shop("return", 0, 19))
+        assertThat(shop(Act.RETURN, 0, 19))
                 .as("sold elsewhere, brought back here")
                 .isEmpty();
-        assertThat(shop("release", 0, 19)).as("made for the brand").isEmpty();
+        assertThat(shop(Act.RELEASE, 0, 19)).as("made for the brand").isEmpty();
     }
 
     @Test
@@ -91,35 +93,35 @@ class CustodyCheckTest {
         units.put(PALLET, unit(BRAND, SHOP, ""));
         units.put(CASE, unit(BRAND, "", PALLET));
         know(0, 9, heldBy(BRAND).withUnit(CASE));
-        assertThat(brand("sell", 0, 0)).containsExactly("T2B75/0 UNDER_WAY " + SHOP);
-        assertThat(shop("receive", 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
-        assertThat(shop().unit("receive", CASE, "", () -> false))
+        assertThat(brand(Act.SELL, 0, 0)).containsExactly("T2B75/0 UNDER_WAY " + SHOP);
+        assertThat(shop(Act.RECEIVE, 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
+        assertThat(shop().unit(Act.RECEIVE, CASE, "", () -> false))
                 .map(BlockedGoods::why)
                 .contains(BlockReason.PACKED);
-        assertThat(shop().unit("receive", PALLET, "", () -> false)).isEmpty();
+        assertThat(shop().unit(Act.RECEIVE, PALLET, "", () -> false)).isEmpty();
         on(SHOP, new Receive(Goods.unit(PALLET), HERE));
-        assertThat(shop("sell", 0, 0)).isEmpty();
-        assertThat(shop("pack", 0, 0)).containsExactly("T2B75/0 PACKED " + CASE);
+        assertThat(shop(Act.SELL, 0, 0)).isEmpty();
+        assertThat(shop(Act.PACK, 0, 0)).containsExactly("T2B75/0 PACKED " + CASE);
     }
 
     @Test
     void aCaseGoesOntoAPalletOnceAndComesOffItThere() {
         know(0, 9, heldBy(BRAND));
         on(BRAND, new Pack(CASE, Packing.Contents.of((Goods.Loose) items(0, 9)), HERE));
-        assertThat(brand().unit("pack", CASE, "", () -> true)).isEmpty();
+        assertThat(brand().unit(Act.PACK, CASE, "", () -> true)).isEmpty();
         on(BRAND, new Pack(PALLET, Packing.Contents.of(CASE), HERE));
-        assertThat(brand().unit("pack", CASE, "", () -> true))
+        assertThat(brand().unit(Act.PACK, CASE, "", () -> true))
                 .map(BlockedGoods::other)
                 .contains(PALLET);
-        assertThat(brand().unit("ship", CASE, "", () -> true))
+        assertThat(brand().unit(Act.SHIP, CASE, "", () -> true))
                 .as("a brand's case comes off its pallet first")
                 .isEmpty();
-        assertThat(brand().unit("unpack", CASE, PALLET, () -> true)).isEmpty();
-        assertThat(brand("unpack", 0, 0))
+        assertThat(brand().unit(Act.UNPACK, CASE, PALLET, () -> true)).isEmpty();
+        assertThat(brand(Act.UNPACK, 0, 0))
                 .as("it is in the case, not on the pallet")
                 .containsExactly("T2B75/0 NOT_INSIDE " + PALLET);
         on(BRAND, new Unpack(PALLET, Packing.Contents.of(CASE), HERE));
-        assertThat(brand().unit("pack", CASE, "", () -> true)).isEmpty();
+        assertThat(brand().unit(Act.PACK, CASE, "", () -> true)).isEmpty();
     }
 
     private CustodyCheck brand() {
@@ -130,17 +132,17 @@ class CustodyCheckTest {
         return new CustodyCheck(goods, SHOP, false);
     }
 
-    private List<String> brand(String act, int first, int last) {
+    private List<String> brand(Act act, int first, int last) {
         return told(brand(), act, first, last);
     }
 
-    private List<String> shop(String act, int first, int last) {
+    private List<String> shop(Act act, int first, int last) {
         return told(shop(), act, first, last);
     }
 
-    private static List<String> told(CustodyCheck rules, String act, int first, int last) {
+    private static List<String> told(CustodyCheck rules, Act act, int first, int last) {
         List<BatchItems> items = List.of(new BatchItems(REF, Ranges.of(first, last)));
-        return rules.items(act, items, act.equals("unpack") ? PALLET : "").stream()
+        return rules.items(act, items, act == Act.UNPACK ? PALLET : "").stream()
                 .map(one -> (one.goods() + " " + one.why() + " " + one.other()).trim())
                 .toList();
     }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.UnreadableTable;
@@ -30,8 +31,9 @@ class ImportCheckTest {
         ImportCheck.Result result = check("sell", "Code,Region,City\n" + code(0) + ",de-hh,Hamburg\n");
         assertThat(result.faults()).isEmpty();
         assertThat(result.good()).singleElement().satisfies(row -> {
-            assertThat(row.named().item().orElseThrow().index()).isZero();
-            assertThat(row.at()).isEqualTo(NOW);
+            assertThat(((Selection.Found) row.goods()).items().getFirst().index())
+                    .isZero();
+            assertThat(row.at().orElseThrow()).isEqualTo(NOW);
         });
     }
 
@@ -76,7 +78,7 @@ class ImportCheckTest {
     void aCaseIsNamedByItsNumberWhereAnActMovesOne() {
         String sscc = "(00)395060000000000016";
         assertThat(check("ship", "code,to\n" + sscc + "," + BRAND.value()).good())
-                .extracting(row -> row.named().unit())
+                .extracting(row -> row.goods().units().getFirst())
                 .containsExactly("395060000000000016");
         assertThat(faults("return", "code,region", sscc + ",DE-HH")).containsExactly("1 code CODE_MISTYPED ");
         assertThat(faults("pack", "code,into", code(0) + "," + sscc, code(1) + ",", sscc + "," + sscc, sscc + ",7"))
@@ -122,7 +124,7 @@ class ImportCheckTest {
                     .singleElement()
                     .satisfies(row -> {
                         assertThat(row.where()).contains(new PlaceInput("DE-HE", "Kassel"));
-                        assertThat(Instant.ofEpochMilli(row.at())).isEqualTo("2026-09-20T16:00:00Z");
+                        assertThat(Instant.ofEpochMilli(row.at().orElseThrow())).isEqualTo("2026-09-20T16:00:00Z");
                     });
         }
     }
@@ -148,7 +150,8 @@ class ImportCheckTest {
     }
 
     private static ImportCheck.Result check(String act, String text) {
-        return new ImportCheck(file(text), act, NOW, new Issued(), (goods, name) -> Optional.empty()).check();
+        return new ImportCheck(file(text), act, NOW, new Issued(), (goods, name) -> Optional.empty())
+                .check(new ValueColumns(Map.of()));
     }
 
     private static String code(int index) {

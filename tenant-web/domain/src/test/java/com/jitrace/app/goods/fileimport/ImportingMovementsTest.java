@@ -93,8 +93,9 @@ class ImportingMovementsTest {
         APPLICATION.settle();
         String sale = "code,region\n" + one + ",DE-HH\n";
         ImportingMovements.DryRun twice = wine.asShop(() -> read("sell", sale + wine.code(1) + ",DE-HH"));
-        assertThat(twice.faults()).extracting(RowFault::code).containsExactly("UNIT_TWICE");
-        assertThat(twice.preview().notes()).contains(Sentence.of("table.opened", one));
+        assertThat(twice.faults()).extracting(RowFault::code).containsExactly("SOLD");
+        ImportingMovements.DryRun single = wine.asShop(() -> read("sell", "code,region\n" + wine.code(1) + ",DE-HH"));
+        assertThat(single.preview().notes()).contains(Sentence.of("table.opened", one));
         assertThat(wine.asShop(() -> recorded("sell", sale))).isEqualTo(6);
         wine.sell(new Selection.Codes(List.of(other, wine.code(7))));
         assertThat(List.of(0, 5, 6, 11, 12))

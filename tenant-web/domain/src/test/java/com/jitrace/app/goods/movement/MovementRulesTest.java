@@ -36,6 +36,7 @@ import com.jitrace.app.testing.TestRule;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Stock;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -67,7 +68,7 @@ class MovementRulesTest {
     /** Procedure, act and the number of items in each share. */
     private static List<String> asked() {
         return RULE.asked().stream()
-                .map(one -> one.procedure() + " " + one.act() + " "
+                .map(one -> one.procedure() + " " + one.act().written() + " "
                         + one.shares().stream().map(BrandShare::count).toList())
                 .distinct()
                 .toList();
@@ -231,6 +232,6 @@ class MovementRulesTest {
     void noBuiltInRuleCostsAGateAQuery() {
         MovementRules rules = APPLICATION.the(MovementRules.class);
 
-        assertThat(rules.anyAppliesTo(Movement.Procedure.GATE, "receive")).isFalse();
+        assertThat(rules.anyAppliesTo(Movement.Procedure.GATE, Act.RECEIVE)).isFalse();
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.chain.entry.Act;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthorisationChoiceTest {
     private static final AuthorisationChoice.RequiredScope SALE =
-            new AuthorisationChoice.RequiredScope("sell", Set.of("p"), Optional.of("DE-HH"), 100);
+            new AuthorisationChoice.RequiredScope(Act.SELL, Set.of("p"), Optional.of("DE-HH"), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {

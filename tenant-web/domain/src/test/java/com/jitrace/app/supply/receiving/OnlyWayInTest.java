@@ -25,12 +25,6 @@ class OnlyWayInTest {
         assertThat(makers)
                 .as(
                         "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already")
-                .containsExactlyInAnyOrder(
-                        "DecisionLog",
-                        "ItemPlanner",
-                        "ReceiptEntries",
-                        "SettlementMoves",
-                        "ListEntries",
-                        "ShipmentPlanner");
+                .containsExactlyInAnyOrder("DecisionLog", "PlannedEntry", "ReceiptEntries", "SettlementMoves");
     }
 }

@@ -64,6 +64,7 @@ class SendingWaves {
             late.commit(session -> {
                 CaptureRows rows = capture.claim(session);
                 rows.refuse(attempt.faults(), unitOfWork.now());
+                rows.warn(attempt.warnings(), unitOfWork.now());
                 if (attempt.faults().isEmpty()) {
                     rows.setSteps(group, "state = 'SENT', tries = tries + 1, sending = ?", capture.revision());
                     Sql.insert(

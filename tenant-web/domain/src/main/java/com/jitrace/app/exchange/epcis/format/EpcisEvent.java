@@ -7,7 +7,10 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An event in the JSON form, whichever way it came. */
@@ -23,6 +26,12 @@ public record EpcisEvent(JsonObject json) {
     public static final String PARTY_URN = "urn:jitrace:party:";
 
     public static final String REGION_URN = "urn:jitrace:region:";
+    /** Begins the bizStep of a pack's business step, like {@code urn:jitrace:step:food.cool}. */
+    public static final String STEP_URN = "urn:jitrace:step:";
+
+    /** Of JiTrace's own extensions. */
+    public static final String NAMESPACE = "urn:jitrace:epcis:";
+
     private static final int HALF_MILLI_NANOS = 500_000;
 
     /** Reads the text of an event as it is kept. */
@@ -99,6 +108,23 @@ public record EpcisEvent(JsonObject json) {
                 .map(field -> textOf(field.getValue()))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The extensions like {@code jitrace:luxury.destination}, by {@code pack.attribute}. */
+    public Map<String, String> packValues() {
+        Map<String, String> values = new HashMap<>();
+        json.forEach((key, value) -> Optional.of(key)
+                .filter(name -> name.lastIndexOf('.') > name.lastIndexOf(':'))
+                .map(name -> namespaces().expand(name))
+                .filter(name -> name.getNamespaceURI().equals(NAMESPACE))
+                .ifPresent(name -> values.put(name.getLocalPart(), textOf(value))));
+        return values;
+    }
+
+    /** The business step that its bizStep names, {@code pack.step}, or "". */
+    public String packStep() {
+        String step = word("bizStep");
+        return step.startsWith(STEP_URN) && step.contains(".") ? step.substring(STEP_URN.length()) : "";
     }
 
     public Namespaces namespaces() {

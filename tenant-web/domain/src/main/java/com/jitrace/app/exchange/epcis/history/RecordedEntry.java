@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
 /** What the read model knows of one entry, and the event that tells it. */
 final class RecordedEntry {
     static final int LISTED_ITEMS_MAX = 10_000;
-    private static final String NAMESPACE = "urn:jitrace:epcis:";
 
     private record Words(String type, String action, String step, String disposition) {}
 
@@ -95,7 +94,7 @@ final class RecordedEntry {
                         "@context",
                         JsonFactory.array()
                                 .add(Namespaces.CONTEXT)
-                                .add(JsonFactory.object().add("jitrace", NAMESPACE)))
+                                .add(JsonFactory.object().add("jitrace", EpcisEvent.NAMESPACE)))
                 .add("type", words.type())
                 .add("eventTime", at.toString())
                 .add(

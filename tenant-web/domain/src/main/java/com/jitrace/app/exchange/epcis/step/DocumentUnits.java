@@ -23,6 +23,10 @@ final class DocumentUnits {
         }
     }
 
+    /** Mapping an event reads its units up to four times. Refused and only noted events count too, or they could keep the thread for hours. */
+    private static final long READ_ITEMS_MAX = 6L * StepPlan.ITEM_STEPS_MAX;
+
+    private long readItems;
     private final Function<String, Contents> stored;
     private final Map<String, Contents> units = new HashMap<>();
     /** For the items and units that the document has packed or taken out: the unit around them, or "". */
@@ -34,6 +38,10 @@ final class DocumentUnits {
 
     Contents contents(String unit) {
         Contents known = units.computeIfAbsent(unit, stored);
+        readItems += known.items().size() + known.units().size();
+        if (readItems > READ_ITEMS_MAX) {
+            throw new StepPlan.TooManyItems();
+        }
         Contents now = Contents.none();
         known.items().stream().filter(item -> isIn(item, unit)).forEach(now.items()::add);
         known.units().stream().filter(inner -> isIn(inner, unit)).forEach(now.units()::add);
@@ -65,8 +73,10 @@ final class DocumentUnits {
     }
 
     boolean canUnpack(Contents goods, String unit) {
-        Contents inside = contents(unit);
-        return inside.items().containsAll(goods.items()) && inside.units().containsAll(goods.units());
+        Contents inside = units.computeIfAbsent(unit, stored);
+        return inside.items().containsAll(goods.items())
+                && inside.units().containsAll(goods.units())
+                && members(goods).allMatch(one -> isIn(one, unit));
     }
 
     void pack(Contents goods, String unit) {

@@ -12,7 +12,9 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.WrittenTime;
+import com.jitrace.chain.entry.Act;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -48,21 +50,50 @@ record EventMapping(int place, EpcisEvent event, Context context) {
                     invented.get() + " has the GTIN of a product here, but its brand has not issued this serial.");
             return;
         }
-        Optional<StepKind> kind = StepKind.of(event);
-        if (kind.isPresent() && context.plan().isFull()) {
-            refuse(
-                    "epcis.too-many-items",
-                    "A document moves items at most " + StepPlan.ITEM_STEPS_MAX
-                            + " times. Send this event in another one.");
-        } else if (kind.isPresent()) {
-            map(kind.get());
+        Optional<Act> kind = EventActs.of(event);
+        if (kind.isPresent()) {
+            mapWithinLimits(kind.get());
         } else if (Stream.of("type", "bizStep", "disposition").map(event::word).anyMatch(EXPECTED_TO_MOVE::contains)
                 && links(EpcisEvent.EPC_FIELDS).anyMatch(this::isOurProduct)) {
             warn("epcis.only-noted", "This kind of event is only noted and moves nothing. Do the step in the console.");
         }
     }
 
-    private void map(StepKind kind) {
+    private void mapWithinLimits(Act kind) {
+        try {
+            context.plan().requireRoom();
+            map(kind);
+        } catch (StepPlan.TooManyItems e) {
+            refuse(
+                    "epcis.too-many-items",
+                    "A document moves items at most " + StepPlan.ITEM_STEPS_MAX
+                            + " times. Send this event in another one.");
+        }
+    }
+
+    /** The correction of a submission, with the goods that this event names. */
+    EventStep correction(String submission) {
+        List<String> links = links(EpcisEvent.EPC_FIELDS).distinct().toList();
+        return new EventStep(
+                place,
+                Act.CORRECT,
+                links.stream()
+                        .flatMap(link -> item(link).stream())
+                        .map(item -> item.code().value())
+                        .toList(),
+                links.stream()
+                        .map(link -> Epc.part(link, "00"))
+                        .filter(sscc -> !sscc.isEmpty())
+                        .toList(),
+                submission,
+                context.directory().place(event),
+                context.now(),
+                DespatchAdvice.NONE,
+                "",
+                Map.of());
+    }
+
+    private void map(Act kind) {
         if (links(EpcisEvent.CLASS_FIELDS).anyMatch(this::isOurProduct)) {
             warn(
                     "epcis.quantities-noted",
@@ -86,28 +117,31 @@ record EventMapping(int place, EpcisEvent event, Context context) {
             warn(
                     "epcis.only-noted",
                     "It moves nothing: an aggregation needs an SSCC as its parent, and an association an item that was issued here.");
-        } else if (brands.size() > 1 && (kind == StepKind.SHIP || kind == StepKind.PACK)) {
+        } else if (brands.size() > 1 && (kind == Act.SHIP || kind == Act.PACK)) {
             refuse("capture.one-brand", "Ship or pack the goods of each brand in an event of its own.");
         } else {
-            Optional<String> other = kind == StepKind.SHIP
-                    ? addressee(brand)
-                    : Optional.of(kind == StepKind.RELEASE ? event.masterData("lotNumber") : parent);
+            Optional<String> other = switch (kind) {
+                case SHIP -> addressee(brand);
+                case RELEASE -> Optional.of(event.masterData("lotNumber"));
+                case OBSERVE -> Optional.of(event.packStep());
+                default -> Optional.of(parent);
+            };
             other.map(target -> step(kind, named, target))
                     .filter(step -> isPossible(step, named))
                     .ifPresent(step -> add(step, named, all));
         }
     }
 
-    private String parent(StepKind kind) {
+    private String parent(Act kind) {
         String link = event.word("parentID");
-        return kind == StepKind.PACK || kind == StepKind.UNPACK
+        return kind == Act.PACK || kind == Act.UNPACK
                 ? Epc.part(link, "00")
                 : item(link).map(item -> item.code().value()).orElse("");
     }
 
-    private DocumentUnits.Contents named(StepKind kind, String parent) {
-        List<String> links = links(List.of("epcList", "childEPCs")).toList();
-        if (kind == StepKind.UNPACK
+    private DocumentUnits.Contents named(Act kind, String parent) {
+        List<String> links = links(List.of("epcList", "childEPCs")).distinct().toList();
+        if (kind == Act.UNPACK
                 && links.isEmpty()
                 && event.values("childQuantityList").isEmpty()) {
             return context.units().contents(parent);
@@ -115,7 +149,7 @@ record EventMapping(int place, EpcisEvent event, Context context) {
         DocumentUnits.Contents named = DocumentUnits.Contents.none();
         for (String link : links) {
             item(link).ifPresent(named.items()::add);
-            String sscc = kind == StepKind.RELEASE ? "" : Epc.part(link, "00");
+            String sscc = kind == Act.RELEASE ? "" : Epc.part(link, "00");
             if (!sscc.isEmpty() && context.units().contents(sscc).isEmpty()) {
                 warn("epcis.unknown-unit", "No goods are known in the unit " + sscc + ", so it is only noted.");
             } else if (!sscc.isEmpty()) {
@@ -146,7 +180,7 @@ record EventMapping(int place, EpcisEvent event, Context context) {
         return Optional.empty();
     }
 
-    private EventStep step(StepKind kind, DocumentUnits.Contents named, String other) {
+    private EventStep step(Act kind, DocumentUnits.Contents named, String other) {
         return new EventStep(
                 place,
                 kind,
@@ -155,8 +189,9 @@ record EventMapping(int place, EpcisEvent event, Context context) {
                 other,
                 context.directory().place(event),
                 event.time(),
-                kind == StepKind.SHIP ? DespatchAdvice.of(number("po"), number("desadv")) : DespatchAdvice.NONE,
-                kind == StepKind.RELEASE && !other.isEmpty() ? event.masterData("itemExpirationDate") : "");
+                kind == Act.SHIP ? DespatchAdvice.of(number("po"), number("desadv")) : DespatchAdvice.NONE,
+                kind == Act.RELEASE ? event.masterData("itemExpirationDate") : "",
+                event.packValues());
     }
 
     /** CBV's URN for a transaction ends with the number that people know. */
@@ -169,25 +204,25 @@ record EventMapping(int place, EpcisEvent event, Context context) {
     }
 
     private boolean isPossible(EventStep step, DocumentUnits.Contents named) {
-        StepKind kind = step.kind();
+        Act kind = step.kind();
         if (step.at() > context.now() + AHEAD_MILLIS_MAX) {
             refuse("epcis.time", "The eventTime is in the future. Check the clock and its zone.");
-        } else if (kind == StepKind.SELL && !EventTime.isRecent(Math.min(step.at(), context.now()), context.now())) {
+        } else if (kind == Act.SELL && !EventTime.isRecent(Math.min(step.at(), context.now()), context.now())) {
             refuse("capture.time-window", "A sale must be captured within 71 hours.");
-        } else if (kind == StepKind.SELL && step.where().isEmpty()) {
+        } else if (kind == Act.SELL && step.where().isEmpty()) {
             refuse(
                     "epcis.place",
                     "A sale needs the GLN of one of your sites as its readPoint or bizLocation. Add it under Sites.");
-        } else if (kind == StepKind.RELEASE && !step.other().isEmpty() && !Lots.isLabel(step.other())) {
+        } else if (kind == Act.RELEASE && !step.other().isEmpty() && !Lots.isLabel(step.other())) {
             context.plan().errors().add(step.fault(new Refusal(step.other(), "capture.lot-form")));
         } else if (!step.expires().isEmpty()
                 && WrittenTime.meanings(step.expires()).size() != 1) {
             refuse("lots.day-bad", "Write the itemExpirationDate like 2031-12-31.");
-        } else if (kind == StepKind.PACK && Sscc.read(step.other()).isEmpty()) {
+        } else if (kind == Act.PACK && Sscc.read(step.other()).isEmpty()) {
             context.plan().errors().add(step.fault(new Refusal(step.other(), "capture.sscc-check")));
-        } else if (kind == StepKind.PACK && !context.units().canPack(named, step.other())) {
+        } else if (kind == Act.PACK && !context.units().canPack(named, step.other())) {
             refuse("capture.packed", "An earlier event packs one of the children, or the parent is inside them.");
-        } else if (kind == StepKind.UNPACK && !context.units().canUnpack(named, step.other())) {
+        } else if (kind == Act.UNPACK && !context.units().canUnpack(named, step.other())) {
             refuse("capture.not-inside", "Not all children are directly in this parent.");
         } else {
             return true;
@@ -213,7 +248,7 @@ record EventMapping(int place, EpcisEvent event, Context context) {
                 context.units().takeOut(named);
             }
             case SHIP, SELL, DESTROY -> context.units().takeOut(named);
-            case RELEASE, RECEIVE, RETURN, CORRECT -> {
+            default -> {
                 // units stay as they are
             }
         }

@@ -1,16 +1,25 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.WrittenTime;
+import com.jitrace.chain.entry.Act;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,21 +28,25 @@ import java.util.stream.Stream;
  * @param place of the event in its document
  * @param codes of the items that it names
  * @param units that it names, by SSCC or id
- * @param other the addressee, the parent, the lot, the submission to correct, or ""
+ * @param other the addressee, the parent, the lot, the pack's step, the submission to correct, or ""
  * @param at when it happened, milliseconds since 1970
  * @param expires the day on which a released lot expires, or ""
+ * @param values of packs' fields, by {@code pack.attribute}
  */
 public record EventStep(
         int place,
-        StepKind kind,
+        Act kind,
         List<String> codes,
         List<String> units,
         String other,
         Optional<PlaceInput> where,
         long at,
         DespatchAdvice advice,
-        String expires) {
+        String expires,
+        Map<String, String> values) {
     public String text() {
+        JsonObjectBuilder named = JsonFactory.object();
+        values.forEach(named::add);
         return JsonFactory.object()
                 .add("place", place)
                 .add("kind", kind.name())
@@ -46,22 +59,55 @@ public record EventStep(
                 .add("order", advice.order())
                 .add("despatch", advice.despatch())
                 .add("expires", expires)
+                .add("values", named)
                 .build()
                 .toString();
     }
 
     public static EventStep read(String text) {
         JsonObject json = JsonFactory.read(text);
+        JsonObject values =
+                json.getOrDefault("values", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
         return new EventStep(
                 json.getInt("place"),
-                StepKind.valueOf(json.getString("kind")),
+                Act.valueOf(json.getString("kind")),
                 json.getJsonArray("codes").getValuesAs(JsonString::getString),
                 json.getJsonArray("units").getValuesAs(JsonString::getString),
                 json.getString("other"),
                 PlaceInput.read(json.getString("region"), json.getString("city")),
                 json.getJsonNumber("at").longValue(),
                 DespatchAdvice.of(json.getString("order"), json.getString("despatch")),
-                json.getString("expires"));
+                json.getString("expires"),
+                values.keySet().stream().collect(Collectors.toMap(name -> name, values::getString)));
+    }
+
+    Action action() {
+        return switch (kind) {
+            case RELEASE ->
+                Action.Release.of(
+                        other,
+                        new LotDays(
+                                Optional.empty(),
+                                WrittenTime.meanings(expires).stream()
+                                        .map(WrittenTime::day)
+                                        .findFirst(),
+                                Optional.empty()));
+            case SHIP -> new Action.Ship(other, advice);
+            case RECEIVE -> new Action.Receive();
+            case SELL -> new Action.Sell();
+            case RETURN -> new Action.Return();
+            case PACK -> Action.Pack.into(other);
+            case UNPACK -> new Action.Unpack(other);
+            case OBSERVE -> new Action.PackStep(other);
+            default -> new Action.Unpredictable(kind);
+        };
+    }
+
+    /** Those of the items that it names, and of the one that they are built into. */
+    Stream<Code> allCodes() {
+        boolean builds = kind == Act.ASSEMBLE || kind == Act.DISASSEMBLE;
+        return Stream.concat(codes.stream(), builds ? Stream.of(other) : Stream.empty())
+                .map(Code::new);
     }
 
     List<String> names() {

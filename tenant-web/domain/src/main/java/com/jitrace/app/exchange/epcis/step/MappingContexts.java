@@ -50,7 +50,7 @@ class MappingContexts {
         return new EventMapping.Context(
                 plan,
                 new TradeDirectory(databases, organisations, self),
-                new DocumentUnits(unit -> contents(self, unit)),
+                new DocumentUnits(unit -> contents(self, unit, plan)),
                 code -> items.computeIfAbsent(
                         code, unknown -> codeLookup.locate(unknown).filter(item -> worksFor(self, item))),
                 (brand, to) -> routes.computeIfAbsent(
@@ -64,11 +64,14 @@ class MappingContexts {
         return organisations.findParty(self, item.brand()).isPresent();
     }
 
-    private DocumentUnits.Contents contents(OrganisationId self, String name) {
+    private DocumentUnits.Contents contents(OrganisationId self, String name, StepPlan plan) {
         DocumentUnits.Contents contents = DocumentUnits.Contents.none();
         databases
                 .read(self, session -> labels.unit(session, name).map(id -> stored(session, id)))
                 .ifPresent(unit -> {
+                    plan.countLoaded(unit.items().stream()
+                            .mapToInt(Pieces.Stretch::count)
+                            .sum());
                     contents.units().addAll(unit.units());
                     for (Pieces.Stretch some : unit.items()) {
                         for (int index = some.span().first();

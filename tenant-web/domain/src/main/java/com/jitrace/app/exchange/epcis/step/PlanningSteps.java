@@ -2,7 +2,6 @@ package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the steps of a document's events for the signed-in user; records nothing. */
 @ApplicationScoped
@@ -20,14 +20,12 @@ public class PlanningSteps {
     private final UnitOfWork unitOfWork;
     private final MappingContexts contexts;
     private final RecordingSteps recording;
-    private final StepRehearsal rehearsal;
 
     @Inject
-    PlanningSteps(UnitOfWork unitOfWork, MappingContexts contexts, RecordingSteps recording, StepRehearsal rehearsal) {
+    PlanningSteps(UnitOfWork unitOfWork, MappingContexts contexts, RecordingSteps recording) {
         this.unitOfWork = unitOfWork;
         this.contexts = contexts;
         this.recording = recording;
-        this.rehearsal = rehearsal;
     }
 
     /**
@@ -42,7 +40,7 @@ public class PlanningSteps {
         events.forEach((place, event) -> {
             if (event.declaresError()) {
                 declaredWrong.add(event.id());
-                declare(place, event, plan);
+                declare(place, event, context);
             }
         });
         // EPCIS gives the order in a document no meaning; each event is read twice, so that only one tree is in memory
@@ -54,12 +52,28 @@ public class PlanningSteps {
                 .forEachOrdered(
                         one -> new EventMapping(one.getKey(), one.getValue().event(), context).map());
         if (allOrNothing) {
-            plan.errors().addAll(rehearsal.faults(unitOfWork.user(), plan));
+            checkAll(plan);
         }
         return plan;
     }
 
-    private void declare(int place, KeptEvent declaration, StepPlan plan) {
+    /** Leaves out the faults that only follow from that of an earlier event. */
+    private void checkAll(StepPlan plan) {
+        Map<Integer, EventFault> faults = recording.check(plan.steps());
+        Set<Integer> failed =
+                plan.errors().stream().map(EventFault::event).collect(Collectors.toCollection(HashSet::new));
+        for (StepPlan.Planned one : plan.steps()) {
+            int place = one.step().place();
+            if (faults.containsKey(place)
+                    && failed.add(place)
+                    && one.after().stream().noneMatch(failed::contains)) {
+                plan.errors().add(faults.get(place));
+            }
+        }
+    }
+
+    private void declare(int place, KeptEvent declaration, EventMapping.Context context) {
+        StepPlan plan = context.plan();
         Optional<EventStep> correction = unitOfWork
                 .readDatabaseOf(
                         unitOfWork.user().organisation(),
@@ -68,18 +82,8 @@ public class PlanningSteps {
                                 KeptEvent.key(declaration.id(), false))::texts)
                 .stream()
                 .findFirst()
-                .map(submission -> new EventStep(
-                        place,
-                        StepKind.CORRECT,
-                        List.of(),
-                        List.of(),
-                        submission,
-                        Optional.empty(),
-                        unitOfWork.now(),
-                        DespatchAdvice.NONE,
-                        ""));
-        List<EventFault> against =
-                correction.map(step -> recording.check(List.of(step))).orElse(List.of());
+                .map(new EventMapping(place, declaration.event(), context)::correction);
+        List<EventFault> against = correction.map(recording::checkAlone).orElse(List.of());
         if (correction.isPresent() && against.isEmpty()) {
             plan.correct(correction.get());
         } else {

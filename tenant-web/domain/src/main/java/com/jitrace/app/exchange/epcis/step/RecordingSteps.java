@@ -1,59 +1,53 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.DatingLots;
-import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.EventTime;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
-import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.PackGoods;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.UnpackGoods;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblingItems;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Records the steps of events through the use cases of the console, as the signed-in user. Steps of one kind go together, like the rows of a file. */
+/** Hands the steps of events to the use cases of the console, as the signed-in user. Steps of one act go together, like the rows of a file. */
 @ApplicationScoped
 public class RecordingSteps {
+
     private static final long JOINED_WITHIN_MILLIS = 60_000;
 
-    /** Either all steps of a group are in these submissions, or none is recorded and some have a fault. */
-    public record Attempt(List<Long> submissions, List<EventFault> faults) {}
-
-    /** @param steps the step of each row, by the row's number */
-    private record CheckedRows(MovementList.Checked list, List<EventStep> steps) {
-        List<EventFault> faults() {
-            Map<Integer, EventFault> first = new TreeMap<>();
-            list.refusals()
-                    .forEach((row, why) -> first.computeIfAbsent(
-                            steps.get(row).place(), place -> steps.get(row).fault(why.refusal())));
-            return List.copyOf(first.values());
+    /**
+     * Either all steps of a group are in these submissions, or none is recorded and some have a fault.
+     *
+     * @param warnings of packs
+     */
+    public record Attempt(List<Long> submissions, List<EventFault> faults, List<EventFault> warnings) {
+        static Attempt refused(List<EventFault> faults) {
+            return new Attempt(List.of(), faults, List.of());
         }
     }
 
@@ -61,176 +55,169 @@ public class RecordingSteps {
     private final RecordingMovements movements;
     private final AssemblingItems assembling;
     private final VisibleCodes visibleCodes;
-    private final DatingLots lots;
 
     @Inject
     RecordingSteps(
             UnitOfWork unitOfWork,
             RecordingMovements movements,
             AssemblingItems assembling,
-            VisibleCodes visibleCodes,
-            DatingLots lots) {
+            VisibleCodes visibleCodes) {
         this.unitOfWork = unitOfWork;
         this.movements = movements;
         this.assembling = assembling;
         this.visibleCodes = visibleCodes;
-        this.lots = lots;
     }
 
     /** Divides a wave into what is recorded together. Work at the bench comes first, because not all of it can be checked in advance. */
     public List<List<EventStep>> groups(List<EventStep> wave) {
-        SignedIn who = unitOfWork.user();
         return List.copyOf(wave.stream()
-                .sorted(Comparator.comparing(step -> !step.kind().isAtBench()))
+                .sorted(Comparator.comparing(step -> !EventActs.isAtBench(step.kind())))
                 .collect(Collectors.groupingBy(
-                        step -> isRow(who, step) ? step.kind().name() : String.valueOf(step.place()),
+                        step -> EventActs.isRecordedAlone(step.kind())
+                                ? String.valueOf(step.place())
+                                : step.kind().name(),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values());
     }
 
-    /** Lists are open to those who may sell. */
-    private static boolean isRow(SignedIn who, EventStep step) {
-        return MovementList.ACTS.contains(step.kind().act()) && StepKind.SELL.isOpenTo(who);
+    private boolean isAllowed(EventStep step) {
+        return MovementRoles.allow(unitOfWork.user(), step.kind());
     }
 
-    static EventFault notAllowed(EventStep step) {
+    private static EventFault notAllowed(EventStep step) {
         return new EventFault(
                 step.place(),
                 "epcis.not-allowed",
-                "Your account may not record the step '" + step.kind().act() + "'.");
+                "Your account may not record the step '" + step.kind().written() + "'.");
     }
 
-    List<EventFault> check(List<EventStep> group) {
-        EventStep first = group.getFirst();
-        if (!first.kind().isOpenTo(unitOfWork.user())) {
-            return group.stream().map(RecordingSteps::notAllowed).toList();
+    /** Checks all steps of a document as one list; the faults by the place of their event. */
+    Map<Integer, EventFault> check(List<StepPlan.Planned> document) {
+        List<EventStep> allowed = document.stream()
+                .sorted(Comparator.comparingInt(StepPlan.Planned::wave)
+                        .thenComparing(one -> one.step().kind()))
+                .map(StepPlan.Planned::step)
+                .filter(this::isAllowed)
+                .toList();
+        return Stream.concat(
+                        document.stream()
+                                .filter(one -> !isAllowed(one.step())
+                                        || (one.wave() == 0 && one.step().kind() == Act.ASSEMBLE))
+                                .flatMap(one -> checkAlone(one.step()).stream()),
+                        allowed.isEmpty() ? Stream.empty() : refused(allowed, movements.check(steps(allowed))).stream())
+                .collect(Collectors.toMap(EventFault::event, fault -> fault, (first, later) -> first));
+    }
+
+    /** The role, and what is known against an assembly or a correction now. */
+    List<EventFault> checkAlone(EventStep step) {
+        if (!isAllowed(step)) {
+            return List.of(notAllowed(step));
         }
-        if (isRow(unitOfWork.user(), first)) {
-            return rows(group).faults();
-        }
-        return faults(
-                group,
-                switch (first.kind()) {
-                    case ASSEMBLE -> assembling.compare(scanned(first), false).refusals();
-                    case DISASSEMBLE, DESTROY -> List.of();
-                    default -> movements.check(command(first));
-                });
+        List<Refusal> refusals = step.kind() == Act.ASSEMBLE
+                ? assembling.compare(scanned(step), false).refusals()
+                : movements.check(correction(step));
+        return refusals.stream().limit(1).map(step::fault).toList();
     }
 
     /** The submissions are written by its last transaction, which a caller can hold open with a {@link com.jitrace.app.organisation.tenancy.LateCommit}. */
     public Attempt record(List<EventStep> group) {
         EventStep first = group.getFirst();
-        if (!first.kind().isOpenTo(unitOfWork.user())) {
-            return new Attempt(List.of(), check(group));
+        if (!isAllowed(first)) {
+            return Attempt.refused(
+                    group.stream().map(RecordingSteps::notAllowed).toList());
         }
-        if (isRow(unitOfWork.user(), first)) {
-            CheckedRows rows = rows(group);
-            List<EventFault> faults = rows.list().refusals().isEmpty() ? dateLots(rows) : rows.faults();
-            return faults.isEmpty()
-                    ? attempt(group, movements.record(rows.list(), (session, write) -> write.get()))
-                    : new Attempt(List.of(), faults);
+        if (EventActs.isRecordedAlone(first.kind())) {
+            return attempt(group, recordAlone(first), waiting -> Map.of(first.place(), waiting.findings()));
         }
-        return attempt(
-                group,
-                switch (first.kind()) {
-                    case ASSEMBLE -> assembling.assemble(scanned(first), false, first.where());
-                    case DISASSEMBLE -> assembling.takeOut(scanned(first), first.where());
-                    case DESTROY -> assembling.scrap(first.names(), "", first.where());
-                    default -> movements.record(command(first));
-                });
+        CheckedSteps checked = movements.check(steps(group));
+        return checked.refused().isEmpty()
+                ? attempt(
+                        group,
+                        movements.record(checked, (session, write) -> write.get()),
+                        waiting -> checked.findingsByRow())
+                : Attempt.refused(refused(group, checked));
     }
 
-    private static Attempt attempt(List<EventStep> group, Recorded recorded) {
-        return switch (recorded) {
-            case Recorded.Waiting waiting -> new Attempt(waiting.outboxIds(), List.of());
-            case Recorded.NotRecorded not -> new Attempt(List.of(), faults(group, not.refusals()));
+    private Recorded recordAlone(EventStep step) {
+        return switch (step.kind()) {
+            case ASSEMBLE -> assembling.assemble(scanned(step), false, step.where());
+            case DISASSEMBLE -> assembling.takeOut(scanned(step), step.where());
+            case DESTROY -> assembling.scrap(step.names(), "", step.where());
+            default -> movements.record(correction(step));
         };
     }
 
-    private static List<EventFault> faults(List<EventStep> group, List<Refusal> refusals) {
-        return refusals.isEmpty()
-                ? List.of()
-                : group.stream().map(step -> step.fault(refusals.getFirst())).toList();
+    private static Attempt attempt(
+            List<EventStep> group,
+            Recorded recorded,
+            Function<Recorded.Waiting, Map<Integer, List<PackFinding>>> findings) {
+        return switch (recorded) {
+            case Recorded.Waiting waiting ->
+                new Attempt(waiting.outboxIds(), List.of(), warnings(findings.apply(waiting)));
+            case Recorded.NotRecorded not ->
+                Attempt.refused(group.stream()
+                        .map(step -> step.fault(not.refusals().getFirst()))
+                        .toList());
+        };
+    }
+
+    private static List<EventFault> warnings(Map<Integer, List<PackFinding>> findings) {
+        List<EventFault> warnings = new ArrayList<>();
+        findings.forEach((place, found) -> found.forEach(
+                one -> warnings.add(new EventFault(place, one.code(), one.text().english()))));
+        return warnings;
+    }
+
+    private static List<EventFault> refused(List<EventStep> steps, CheckedSteps checked) {
+        Map<Integer, CheckedSteps.RefusedStep> refused = checked.refusals();
+        return steps.stream()
+                .filter(step -> !EventActs.isRecordedAlone(step.kind()))
+                .flatMap(step -> Stream.ofNullable(refused.get(step.place())).map(why -> step.fault(why.refusal())))
+                .toList();
     }
 
     private static AssemblingItems.Scanned scanned(EventStep step) {
         return new AssemblingItems.Scanned(step.other(), step.names(), List.of());
     }
 
-    private MovementCommand command(EventStep step) {
-        Selection goods = new Selection.Codes(step.names());
-        return switch (step.kind()) {
-            case SHIP -> new ShipGoods(goods, step.other(), step.where()).with(step.advice());
-            case RECEIVE -> new ReceiveGoods(goods, step.where());
-            case PACK -> {
-                boolean known = unitOfWork.inOwnDatabase(
-                                Sql.of("SELECT COUNT(*) FROM unit_label WHERE sscc = ?", step.other())::number)
-                        > 0;
-                Optional<String> sscc = Optional.of(step.other());
-                yield new PackGoods(
-                        goods, known ? sscc : Optional.empty(), known ? Optional.empty() : sscc, step.where());
-            }
-            case UNPACK -> new UnpackGoods(goods, step.other(), step.where());
-            case CORRECT -> new CorrectRecord(Long.parseLong(step.other()), step.where());
-            default -> throw new IllegalArgumentException("no single command records " + step.kind());
-        };
+    private static CorrectRecord correction(EventStep step) {
+        return new CorrectRecord(Long.parseLong(step.other()), step.where());
     }
 
-    private CheckedRows rows(List<EventStep> group) {
+    private List<Step> steps(List<EventStep> events) {
         long now = unitOfWork.now();
-        Map<Code, IssuedItem> items = items(group);
-        Map<Long, Long> lastOfMinute = group.stream()
+        Map<Code, IssuedItem> items = items(events);
+        Map<Long, Long> lastOfMinute = events.stream()
                 .collect(Collectors.toMap(step -> step.at() / JOINED_WITHIN_MILLIS, EventStep::at, Math::max));
-        List<MovementList.Row> rows = new ArrayList<>();
-        List<EventStep> steps = new ArrayList<>();
-        for (EventStep step : group) {
-            long at = lastOfMinute.getOrDefault(step.at() / JOINED_WITHIN_MILLIS, now);
-            for (String name : step.names()) {
-                Optional<IssuedItem> item = Code.read(name).map(items::get);
-                rows.add(new MovementList.Row(
-                        rows.size(),
-                        new MovementList.Named(item, item.isPresent() ? "" : name),
-                        step.where(),
-                        EventTime.isRecent(at, now) ? at : now,
-                        step.other(),
-                        step.advice()));
-                steps.add(step);
-            }
+        List<Step> steps = new ArrayList<>();
+        for (EventStep event : events) {
+            Optional<Long> at = Optional.ofNullable(lastOfMinute.get(event.at() / JOINED_WITHIN_MILLIS))
+                    .filter(time -> EventTime.isRecent(time, now));
+            List<IssuedItem> named = event.allCodes()
+                    .flatMap(code -> Stream.ofNullable(items.get(code)))
+                    .toList();
+            // each product has a lot of its own under the event's number
+            Collection<List<IssuedItem>> parts = event.kind() == Act.RELEASE && !named.isEmpty()
+                    ? named.stream()
+                            .collect(Collectors.groupingBy(IssuedItem::productId))
+                            .values()
+                    : List.of(named);
+            parts.forEach(some -> steps.add(new Step(
+                    event.place(),
+                    event.action(),
+                    new Selection.Found(some, event.units()),
+                    event.where(),
+                    at,
+                    event.values())));
         }
-        return new CheckedRows(
-                movements.check(new MovementList(group.getFirst().kind().act(), rows)), steps);
+        return steps;
     }
 
     private Map<Code, IssuedItem> items(List<EventStep> steps) {
         return visibleCodes.locate(
                 unitOfWork.user().organisation(),
-                steps.stream()
-                        .flatMap(step -> step.codes().stream())
-                        .map(Code::new)
-                        .toList());
-    }
-
-    /** Storing a lot's day again changes nothing, so this needs no share in the transaction of the release. */
-    private List<EventFault> dateLots(CheckedRows rows) {
-        Map<LotForm, Boolean> stored = new HashMap<>();
-        Set<EventFault> faults = new LinkedHashSet<>();
-        for (MovementList.Row row : rows.list().accepted()) {
-            EventStep step = rows.steps().get(row.row());
-            if (!step.expires().isEmpty()
-                    && !stored.computeIfAbsent(
-                            new LotForm(
-                                    row.named().item().orElseThrow().productId(),
-                                    step.other(),
-                                    Map.of(LotForm.EXPIRES, step.expires())),
-                            form -> lots.save(form) instanceof ListOutcome.Stored)) {
-                faults.add(new EventFault(
-                        step.place(),
-                        "lots.order",
-                        "The itemExpirationDate does not fit the days of the lot. Look at it under Lots."));
-            }
-        }
-        return List.copyOf(faults);
+                steps.stream().flatMap(EventStep::allCodes).toList());
     }
 
     /** The steps of which these certified entries moved any goods. */

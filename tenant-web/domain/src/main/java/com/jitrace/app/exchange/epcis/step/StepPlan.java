@@ -2,22 +2,27 @@ package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The steps of one document, in waves: a step comes one wave after the last one with the same goods, so those of a wave can be joined. */
 public final class StepPlan {
     static final int ITEM_STEPS_MAX = 500_000;
 
-    /**
-     * @param touched its items that an earlier step of the document moves
-     * @param untouched its other items
-     */
-    public record Planned(EventStep step, int wave, List<IssuedItem> touched, List<IssuedItem> untouched) {}
+    /** @param after the places of the events that had its goods last */
+    public record Planned(EventStep step, int wave, Set<Integer> after) {}
+
+    /** Ends the mapping of an event, wherever in its units the limit is reached. */
+    static final class TooManyItems extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     private final List<Planned> steps = new ArrayList<>();
     private final List<EventFault> errors = new ArrayList<>();
@@ -26,6 +31,7 @@ public final class StepPlan {
     private final Map<String, Planned> lastOfUnits = new HashMap<>();
     private final boolean allOrNothing;
     private int itemSteps;
+    private long loadedItems;
     private int firstWave;
 
     StepPlan(boolean allOrNothing) {
@@ -46,16 +52,20 @@ public final class StepPlan {
 
     /** Call it before {@link #add}: all other steps wait for the corrections. */
     void correct(EventStep step) {
-        steps.add(new Planned(step, 0, List.of(), List.of()));
+        steps.add(new Planned(step, 0, Set.of()));
         firstWave = 1;
     }
 
-    boolean hasCorrections() {
-        return firstWave > 0;
+    void requireRoom() {
+        if (Math.max(itemSteps, loadedItems) > ITEM_STEPS_MAX) {
+            throw new TooManyItems();
+        }
     }
 
-    boolean isFull() {
-        return itemSteps > ITEM_STEPS_MAX;
+    /** Call it before the items of a stored unit are loaded. */
+    void countLoaded(int items) {
+        loadedItems += items;
+        requireRoom();
     }
 
     /** @param goods all that it moves, and its parent */
@@ -68,13 +78,13 @@ public final class StepPlan {
         if (allOrNothing) {
             before.stream()
                     .map(Planned::step)
-                    .filter(earlier -> !step.kind().canFollow(earlier.kind()))
+                    .filter(earlier -> !EventActs.canFollow(step.kind(), earlier.kind()))
                     .findFirst()
                     .ifPresent(earlier -> errors.add(new EventFault(
                             step.place(),
                             "epcis.order",
-                            "The step '" + step.kind().act() + "' cannot follow the step '"
-                                    + earlier.kind().act() + "' of event " + earlier.place()
+                            "The step '" + step.kind().written() + "' cannot follow the step '"
+                                    + earlier.kind().written() + "' of event " + earlier.place()
                                     + " with the same goods.")));
         }
         int wave = IntStream.concat(
@@ -88,10 +98,7 @@ public final class StepPlan {
         Planned planned = new Planned(
                 step,
                 wave,
-                goods.items().stream().filter(lastOfItems::containsKey).toList(),
-                goods.items().stream()
-                        .filter(item -> !lastOfItems.containsKey(item))
-                        .toList());
+                before.stream().map(earlier -> earlier.step().place()).collect(Collectors.toSet()));
         steps.add(planned);
         itemSteps += goods.items().size();
         goods.items().forEach(item -> lastOfItems.put(item, planned));
@@ -99,8 +106,6 @@ public final class StepPlan {
     }
 
     private static boolean fillOneUnit(EventStep one, EventStep other) {
-        return one.kind() == StepKind.PACK
-                && other.kind() == StepKind.PACK
-                && one.other().equals(other.other());
+        return one.kind() == Act.PACK && other.kind() == Act.PACK && one.other().equals(other.other());
     }
 }

@@ -4,10 +4,12 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.goods.unit.Sscc;
@@ -30,12 +32,12 @@ import java.util.stream.IntStream;
 /** Finds the items and units behind codes, links and SSCCs, as far as the current user's organisation may know them. */
 @ApplicationScoped
 public class LabelLookup {
-    public record FoundLabel(String text, MovementList.Named named, OrganisationId brand, int items) {}
+    public record FoundLabel(String text, Selection.Found named, OrganisationId brand, int items) {}
 
     /** @param found each item and unit once */
     public record FoundLabels(List<FoundLabel> found, List<RouteFault> faults) {
         /** Rows of a list are numbered from 1 in this order. */
-        public List<MovementList.Row> rows(BiFunction<Integer, FoundLabel, MovementList.Row> row) {
+        public List<Step> rows(BiFunction<Integer, FoundLabel, Step> row) {
             return IntStream.range(0, found.size())
                     .mapToObj(index -> row.apply(index + 1, found.get(index)))
                     .toList();
@@ -76,7 +78,7 @@ public class LabelLookup {
                         .distinct()
                         .toList(),
                 refusal -> {});
-        Map<MovementList.Named, FoundLabel> found = new LinkedHashMap<>();
+        Map<Selection.Found, FoundLabel> found = new LinkedHashMap<>();
         List<RouteFault> faults = new ArrayList<>();
         for (String text : texts) {
             item(text, items)
@@ -92,21 +94,18 @@ public class LabelLookup {
     private static Optional<FoundLabel> item(String text, Map<Code, IssuedItem> items) {
         return LabelText.code(text)
                 .map(items::get)
-                .map(item -> new FoundLabel(text, new MovementList.Named(Optional.of(item), ""), item.brand(), 1));
+                .map(item -> new FoundLabel(text, Selection.Found.of(item), item.brand(), 1));
     }
 
     private static Optional<FoundLabel> unit(String text, Map<String, BrandShare> units) {
         String sscc = Sscc.read(text).map(Sscc::value).orElse("");
         return Optional.ofNullable(units.get(sscc))
                 .map(unit -> new FoundLabel(
-                        text,
-                        new MovementList.Named(Optional.empty(), sscc),
-                        unit.party().tenant(),
-                        unit.count()));
+                        text, Selection.Found.ofUnit(sscc), unit.party().tenant(), unit.count()));
     }
 
     /** Call it outside transactions. */
-    public List<RouteFault> faults(FoundLabels labels, MovementList.Checked checked) {
+    public List<RouteFault> faults(FoundLabels labels, CheckedSteps checked) {
         return checked.refusals().entrySet().stream()
                 .map(row -> fault(
                         labels.found().get(row.getKey() - 1).text(),

@@ -13,6 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Captures an EPCIS document as the REST interface does. A capture knows the events that it has, so a crash before the receipt does no harm. */
 @ApplicationScoped
@@ -57,7 +58,8 @@ class EpcisIntake {
                 events,
                 List.of(),
                 capture.id(),
-                faults(capture.errors()));
+                faults(Stream.concat(capture.errors().stream(), capture.warnings().stream())
+                        .toList()));
     }
 
     private static List<RouteFault> faults(List<EventFault> faults) {

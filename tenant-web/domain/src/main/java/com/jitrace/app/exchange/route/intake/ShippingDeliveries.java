@@ -8,9 +8,11 @@ import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -18,7 +20,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,20 +35,14 @@ class ShippingDeliveries {
     private final DeliveryCustomers customers;
     private final RecordingMovements movements;
     private final RouteReceipts receipts;
-    private final Clock clock;
 
     @Inject
     ShippingDeliveries(
-            LabelLookup labels,
-            DeliveryCustomers customers,
-            RecordingMovements movements,
-            RouteReceipts receipts,
-            Clock clock) {
+            LabelLookup labels, DeliveryCustomers customers, RecordingMovements movements, RouteReceipts receipts) {
         this.labels = labels;
         this.customers = customers;
         this.movements = movements;
         this.receipts = receipts;
-        this.clock = clock;
     }
 
     RouteReceipt ship(Route route, RouteDocument document, TradeDocument.Delivery delivery) {
@@ -96,16 +91,11 @@ class ShippingDeliveries {
         Optional<PlaceInput> where =
                 Regions.read(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
         DespatchAdvice advice = DespatchAdvice.of(delivery.order(), delivery.number());
-        long now = clock.millis();
-        MovementList.Checked checked = movements.check(new MovementList(
-                "ship",
-                goods.rows((row, label) -> new MovementList.Row(
-                        row,
-                        label.named(),
-                        where,
-                        now,
-                        Objects.requireNonNull(receivers.get(label.brand())),
-                        advice))));
+        CheckedSteps checked = movements.check(goods.rows((row, label) -> new Step(
+                row,
+                new Action.Ship(Objects.requireNonNull(receivers.get(label.brand())), advice),
+                label.named(),
+                where)));
         if (!checked.refusals().isEmpty()) {
             return receipts.issue(route, document, DocumentOutcome.failed(labels.faults(goods, checked)));
         }
@@ -118,7 +108,11 @@ class ShippingDeliveries {
         return switch (recorded) {
             case Recorded.Waiting waiting ->
                 new DocumentOutcome(
-                        DocumentOutcome.State.PENDING, waiting.items(), waiting.outboxIds(), "", leftOut(delivery));
+                        DocumentOutcome.State.PENDING,
+                        waiting.items(),
+                        waiting.outboxIds(),
+                        "",
+                        RouteFault.withFindings(leftOut(delivery), waiting.findings()));
             case Recorded.NotRecorded not -> DocumentOutcome.failed(LabelLookup.faults(not));
         };
     }

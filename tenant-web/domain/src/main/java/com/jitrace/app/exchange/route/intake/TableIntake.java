@@ -54,9 +54,11 @@ class TableIntake {
                         receipt.items(),
                         receipt.submissions(),
                         "",
-                        faults.stream()
-                                .filter(fault -> leftOut.contains(fault.line()))
-                                .toList());
+                        RouteFault.withFindings(
+                                faults.stream()
+                                        .filter(fault -> leftOut.contains(fault.line()))
+                                        .toList(),
+                                receipt.findings()));
             }
             case ImportingMovements.NotTaken not ->
                 faults.isEmpty()

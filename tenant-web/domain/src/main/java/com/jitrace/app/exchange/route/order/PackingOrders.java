@@ -6,8 +6,10 @@ import com.jitrace.app.exchange.route.RouteRows;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.movement.MovementList;
+import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -109,7 +111,7 @@ public class PackingOrders {
         List<RouteFault> faults = new ArrayList<>();
         for (LabelLookup.FoundLabel label : scanned) {
             if (order.products().stream().noneMatch(product -> isOf(label, product))) {
-                faults.add(RouteFault.of(label.named().item().isPresent() ? "orders.not-ordered" : "orders.unit")
+                faults.add(RouteFault.of(label.named().units().isEmpty() ? "orders.not-ordered" : "orders.unit")
                         .about(label.text()));
             }
         }
@@ -123,23 +125,18 @@ public class PackingOrders {
     }
 
     private static boolean isOf(LabelLookup.FoundLabel label, ShopOrder.OrderedProduct product) {
-        return label.named()
-                .item()
-                .filter(item -> item.gtin().value().equals(product.gtin()))
-                .isPresent();
+        return label.named().items().stream()
+                .anyMatch(item -> item.gtin().value().equals(product.gtin()));
     }
 
     private Outcome sell(ShopOrder order, LabelLookup.FoundLabels goods, String region) {
-        long now = unitOfWork.now();
-        MovementList.Checked checked = movements.check(new MovementList(
-                "sell",
-                goods.rows((row, label) ->
-                        new MovementList.Row(row, label.named(), PlaceInput.read(region, ""), now, ""))));
+        CheckedSteps checked = movements.check(goods.rows(
+                (row, label) -> new Step(row, new Action.Sell(), label.named(), PlaceInput.read(region, ""))));
         if (!checked.refusals().isEmpty()) {
             return new NotPacked(labels.faults(goods, checked));
         }
         List<String> links = goods.found().stream()
-                .flatMap(label -> label.named().item().stream())
+                .flatMap(label -> label.named().items().stream())
                 .map(item -> site.digitalLink(item.gtin().value(), item.code().value()))
                 .toList();
         return movements.record(checked, (session, write) -> {

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AuthorisationChoice;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -28,7 +29,7 @@ class AuthorisationRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
         return procedure == Movement.Procedure.PLAIN;
     }
 

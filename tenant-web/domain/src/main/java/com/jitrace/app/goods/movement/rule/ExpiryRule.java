@@ -5,6 +5,7 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -12,12 +13,14 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Goods are not sold after the day on which their lot expires, at the place of the sale. A best-before day stops nothing. */
@@ -37,8 +40,8 @@ class ExpiryRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("sell");
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return act == Act.SELL;
     }
 
     @Override
@@ -47,10 +50,26 @@ class ExpiryRule implements MovementRule {
                 .orElseGet(() -> TimeZones.day(
                         clock.millis(), movement.where().map(PlaceInput::region).orElse("")));
         return movement.shares().stream()
-                .flatMap(share ->
-                        databases.read(share.party().tenant(), session -> expired(session, share, day)).stream())
+                .flatMap(share -> Stream.concat(
+                        databases.read(share.party().tenant(), session -> expired(session, share, day)).stream(),
+                        releasedExpired(movement, share, day)))
                 .map(BlockedGoods::refusal)
                 .toList();
+    }
+
+    /** The items that an earlier step of the same list releases with an expired lot. */
+    private static Stream<BlockedGoods> releasedExpired(Movement movement, BrandShare share, LocalDate day) {
+        return movement.input().earlier().of(share.items()).stream()
+                .flatMap(part -> part
+                        .value()
+                        .release()
+                        .flatMap(release -> release.days().expires())
+                        .filter(day::isAfter)
+                        .map(expiry -> BlockedGoods.of(
+                                BlockReason.EXPIRED,
+                                NamedGoods.items(part.ref(), part.first(), part.last()),
+                                expiry.toString()))
+                        .stream());
     }
 
     private List<BlockedGoods> expired(Session session, BrandShare share, LocalDate day) {

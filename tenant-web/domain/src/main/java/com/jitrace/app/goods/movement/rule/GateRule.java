@@ -7,6 +7,7 @@ import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -29,8 +30,8 @@ class GateRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return procedure == Movement.Procedure.PLAIN && act.equals("receive");
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.PLAIN && act == Act.RECEIVE;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
@@ -9,6 +8,7 @@ import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,8 +26,8 @@ class LaterLotRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals(Lots.ASSIGNMENT);
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.BRAND_ORDER && act == Act.RELEASE;
     }
 
     @Override

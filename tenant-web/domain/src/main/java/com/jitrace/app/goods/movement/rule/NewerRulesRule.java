@@ -3,12 +3,12 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,11 +35,10 @@ class NewerRulesRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
         return !rules.haveBrandPowers()
                 && (procedure == Movement.Procedure.BRAND_ORDER
-                        || Set.of(AssemblyRecorder.ASSEMBLE, AssemblyRecorder.DISASSEMBLE)
-                                .contains(act));
+                        || Set.of(Act.ASSEMBLE, Act.DISASSEMBLE).contains(act));
     }
 
     @Override

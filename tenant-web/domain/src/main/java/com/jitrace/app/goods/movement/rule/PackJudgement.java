@@ -21,9 +21,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Translated;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,7 +36,6 @@ import java.util.stream.Collectors;
 
 /** Collects what packs say about the shares of one movement. */
 final class PackJudgement {
-    private static final int FINDINGS_MAX = 20;
     /** Of all values of a step; its document must fit into one row. */
     private static final int VALUE_CHARACTERS_MAX = 10_000;
 
@@ -43,7 +43,7 @@ final class PackJudgement {
     private final StepInput input;
     private final PackCalls calls;
     private final Set<Refusal> refusals = new LinkedHashSet<>();
-    private final Set<PackFinding> findings = new LinkedHashSet<>();
+    private final List<Ruling.Remark> remarks = new ArrayList<>();
     private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
     private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
 
@@ -70,7 +70,9 @@ final class PackJudgement {
                         .filter(PackFinding::stops)
                         .forEach(stop -> refusals.add(blocked(BlockReason.PACK_RULE, group, stop.code())
                                 .withArguments(stop.text())));
-                answer.stream().filter(finding -> !finding.stops()).forEach(findings::add);
+                answer.stream()
+                        .filter(finding -> !finding.stops())
+                        .forEach(finding -> remarks.add(new Ruling.Remark(finding, items(group))));
             }
         }
     }
@@ -88,10 +90,7 @@ final class PackJudgement {
         }
         return new Ruling(
                 List.copyOf(refusals),
-                findings.stream()
-                        .sorted(Comparator.comparing(PackFinding::severity))
-                        .limit(FINDINGS_MAX)
-                        .toList(),
+                remarks,
                 values.entrySet().stream()
                         .filter(brand -> isBusinessStep() || !brand.getValue().isEmpty())
                         .collect(Collectors.toMap(
@@ -103,7 +102,7 @@ final class PackJudgement {
     }
 
     private String step() {
-        return isBusinessStep() ? input.businessStep() : movement.act();
+        return isBusinessStep() ? input.businessStep() : movement.act().written();
     }
 
     /** The chain takes an observation from any authorised partner, so custody is checked here. */
@@ -174,20 +173,21 @@ final class PackJudgement {
     }
 
     private String name(PackDescription pack, BrandShare share) {
-        if (movement.act().endsWith("assemble")
+        if ((movement.act() == Act.ASSEMBLE || movement.act() == Act.DISASSEMBLE)
                 && !share.equals(movement.shares().getFirst())) {
-            return movement.act().equals("assemble") ? "build-in" : "take-out";
+            return movement.act() == Act.ASSEMBLE ? "build-in" : "take-out";
         }
-        return pack.businessStep(step()).map(BusinessStep::id).orElse(movement.act());
+        return pack.businessStep(step())
+                .map(BusinessStep::id)
+                .orElse(movement.act().written());
     }
 
     private static Refusal blocked(BlockReason why, ItemGroup group, String other) {
-        return BlockedGoods.of(
-                        why,
-                        NamedGoods.items(
-                                group.ref(), group.run().first(), group.run().last()),
-                        other)
-                .refusal();
+        return BlockedGoods.of(why, items(group), other).refusal();
+    }
+
+    private static NamedGoods items(ItemGroup group) {
+        return NamedGoods.items(group.ref(), group.run().first(), group.run().last());
     }
 
     private void refuse(Translated words) {

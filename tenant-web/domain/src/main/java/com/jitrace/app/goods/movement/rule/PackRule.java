@@ -11,6 +11,7 @@ import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
@@ -43,10 +44,10 @@ class PackRule implements MovementRule {
 
     /** Plain movements can come with values or a business step, which must be refused also when no pack is installed. */
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
         return procedure == Movement.Procedure.PLAIN
                 || (!NOT_ASKED.contains(procedure)
-                        && !act.equals("stock")
+                        && act != Act.STOCK
                         && !installed.all().isEmpty());
     }
 

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -37,8 +38,8 @@ class PossessionRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("return");
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return act == Act.RETURN;
     }
 
     @Override

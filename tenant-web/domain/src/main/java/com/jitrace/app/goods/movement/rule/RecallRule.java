@@ -14,8 +14,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.KnownRecalls;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -48,9 +48,9 @@ class RecallRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("sell")
-                || (act.equals("ship")
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return act == Act.SELL
+                || (act == Act.SHIP
                         && (procedure == Movement.Procedure.PLAIN || procedure == Movement.Procedure.BRAND_ORDER));
     }
 
@@ -70,7 +70,7 @@ class RecallRule implements MovementRule {
     private List<BlockedGoods> recalled(OrganisationId self, Movement movement) {
         return movement.shares().stream()
                 .filter(this::mayBeRecalled)
-                .flatMap(share -> movement.act().equals("sell")
+                .flatMap(share -> movement.act() == Act.SELL
                         ? recalled.among(self, share).stream()
                         : goingOn(self, share, movement.addressee()))
                 .toList();
@@ -89,8 +89,8 @@ class RecallRule implements MovementRule {
         if (addressee.isEmpty() || addressee.equals(share.party().id())) {
             return Stream.empty();
         }
-        BrandShare items = share.goods() instanceof Goods.OfUnit ? resolver.opened(self, share) : share;
-        return recalled.among(self, items).stream()
+        return resolver.opened(self, share).stream()
+                .flatMap(items -> recalled.among(self, items).stream())
                 .filter(one -> !databases.of(
                         share.party().tenant(),
                         session -> isBack(session, one.goods(), share.party().id(), addressee)))

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -21,8 +22,8 @@ class SuspendedBrandRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return act.equals("release");
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.PLAIN && act == Act.RELEASE;
     }
 
     @Override

@@ -9,8 +9,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -38,8 +37,9 @@ class UnfinishedRule implements MovementRule {
     }
 
     @Override
-    public boolean appliesTo(Movement.Procedure procedure, String act) {
-        return procedure == Movement.Procedure.PLAIN && Set.of("ship", "sell").contains(act);
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.PLAIN
+                && Set.of(Act.SHIP, Act.SELL).contains(act);
     }
 
     @Override
@@ -59,12 +59,6 @@ class UnfinishedRule implements MovementRule {
                             .ranges()
                             .forEach(range -> named.computeIfAbsent(some.batch(), ref -> new BitSet())
                                     .set(range.first(), range.last() + 1)));
-            if (share.goods() instanceof Goods.OfUnit unit) {
-                new Units(session)
-                        .contents(unit.unit())
-                        .forEach(row -> named.computeIfAbsent(row.ref(), ref -> new BitSet())
-                                .set(row.run().first(), row.run().last() + 1));
-            }
         }
         return named.entrySet().stream()
                 .flatMap(batch -> unfinished

@@ -8,6 +8,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.FindingAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -47,7 +48,8 @@ public class ImportsResource {
             @Schema(description = "Whether it had been recorded before")
             boolean again,
 
-            List<Long> submissions) {}
+            List<Long> submissions,
+            Optional<List<FindingAnswer>> findings) {}
 
     public record ImportCell(int row, String field, String value) {}
 
@@ -75,7 +77,11 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response read(
-            @Parameter(description = "ship, receive, sell, return, release or pack") @QueryParam("act") @Nullable
+            @Parameter(
+                            description =
+                                    "ship, receive, sell, return, release, pack, or step for the business steps of packs")
+                    @QueryParam("act")
+                    @Nullable
                     String act,
             @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
                     String zone,
@@ -184,7 +190,10 @@ public class ImportsResource {
                                 receipt.fileHash(),
                                 receipt.items(),
                                 receipt.again(),
-                                receipt.submissions()))
+                                receipt.submissions(),
+                                Answers.unlessEmpty(receipt.findings().stream()
+                                        .map(finding -> FindingAnswer.of(finding, Language.ENGLISH))
+                                        .toList())))
                         .location(address(receipt.id()))
                         .build();
             case ImportingMovements.NotTaken not

@@ -1,4 +1,4 @@
-package com.jitrace.app.goods.custody;
+package com.jitrace.app.goods.expected;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
@@ -10,7 +10,6 @@ import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Destroy;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.entry.Lift;
 import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Observe;
 import com.jitrace.chain.entry.Ownership;
@@ -21,17 +20,21 @@ import com.jitrace.chain.entry.Receive;
 import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Ship;
 import com.jitrace.chain.entry.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The expected state of goods once the organisation's own uncertified steps are certified: the state that its next step will meet. */
 public final class ExpectedGoods {
     /** The status of items that an uncertified step changes in a way that this class does not predict. */
-    static final String UNSURE = "?";
+    public static final String UNSURE = "?";
 
     /**
      * The expected state of a unit.
@@ -40,29 +43,83 @@ public final class ExpectedGoods {
      * @param sure false when an uncertified step changes it in a way that this class does not predict
      */
     public record UnitState(ItemState.Custody custody, String inside, boolean sure) {
-        boolean isTopmost() {
+        public boolean isTopmost() {
             return inside.isEmpty();
         }
     }
 
     private final Function<String, Optional<UnitState>> certified;
-    private final Map<String, BatchRuns> batches = new HashMap<>();
+    private final ItemMap<ItemState> states = new ItemMap<>(ItemState.UNTOLD);
     private final Map<String, Optional<UnitState>> units = new HashMap<>();
-    private boolean lifting;
+
+    /** By unit, all that was ever seen in it. The states say what still is. */
+    private final Map<String, Set<BatchItems>> packedItems = new HashMap<>();
+
+    private final Map<String, Set<String>> packedUnits = new HashMap<>();
+    private boolean reliable = true;
 
     /** @param certified looks up the certified state of a unit */
-    ExpectedGoods(Function<String, Optional<UnitState>> certified) {
+    public ExpectedGoods(Function<String, Optional<UnitState>> certified) {
         this.certified = certified;
     }
 
     /** Adds the certified states of items; call it before {@link #expect}. */
-    void know(String ref, List<Run> runs) {
-        batches.computeIfAbsent(ref, r -> new BatchRuns()).know(runs);
+    public void know(String ref, List<Run> runs) {
+        for (Run run : runs) {
+            states.put(ref, run.first(), run.last(), run.state());
+            if (!run.state().unit().isEmpty()) {
+                itemsOnceIn(run.state().unit()).add(new BatchItems(ref, Ranges.of(run.first(), run.last())));
+            }
+        }
     }
 
-    /** The expected states of items first…last; unknown items are {@link ItemState#UNTOLD}. */
-    public List<Run> items(String ref, int first, int last) {
-        return batches.computeIfAbsent(ref, r -> new BatchRuns()).within(first, last);
+    private Set<BatchItems> itemsOnceIn(String unit) {
+        return packedItems.computeIfAbsent(unit, first -> new HashSet<>());
+    }
+
+    void knowInside(String unit, String inner) {
+        packedUnits.computeIfAbsent(unit, first -> new LinkedHashSet<>()).add(inner);
+    }
+
+    void markUnreliable() {
+        reliable = false;
+    }
+
+    /** False when the organisation has too many uncertified steps to apply them all. */
+    public boolean isReliable() {
+        return reliable;
+    }
+
+    /** The expected states of these items; unknown ones are {@link ItemState#UNTOLD}. */
+    public List<ItemMap.Part<ItemState>> states(List<BatchItems> items) {
+        return states.of(items);
+    }
+
+    /** The items directly in a unit whose contents were read. */
+    public List<BatchItems> itemsIn(String unit) {
+        return ItemLists.joined(states.of(packedItems.getOrDefault(unit, Set.of())).stream()
+                .filter(part -> part.value().unit().equals(unit))
+                .map(ItemMap.Part::items));
+    }
+
+    /** The units directly in it. */
+    public Stream<String> unitsIn(String unit) {
+        return packedUnits.getOrDefault(unit, Set.of()).stream()
+                .filter(inner -> around(inner).equals(unit));
+    }
+
+    /** The items in it, at any depth. */
+    public List<BatchItems> contents(String unit) {
+        List<String> all = new ArrayList<>(List.of(unit));
+        for (int next = 0; next < all.size(); next++) {
+            unitsIn(all.get(next)).forEach(all::add);
+        }
+        return ItemLists.joined(all.stream().flatMap(one -> itemsIn(one).stream()));
+    }
+
+    /** The unit that directly contains it, or "". */
+    public String around(String unit) {
+        return unit(unit).map(UnitState::inside).orElse("");
     }
 
     public Optional<UnitState> unit(String id) {
@@ -70,59 +127,51 @@ public final class ExpectedGoods {
     }
 
     /** The outermost unit that contains it, or the unit itself. */
-    Optional<UnitState> topmost(String id) {
+    public Optional<UnitState> topmost(String id) {
         return unit(outermost(id));
     }
 
     /** The id of the outermost unit that contains it, or its own. */
-    String outermost(String id) {
-        String outermost = id;
-        Optional<UnitState> unit = unit(id);
-        while (unit.isPresent() && !unit.get().isTopmost()) {
-            outermost = unit.get().inside();
-            unit = unit(outermost);
-        }
-        return outermost;
+    public String outermost(String id) {
+        return outwards(id).getLast();
+    }
+
+    /** The unit and those around it, innermost first; empty for "". */
+    public List<String> outwards(String id) {
+        return Stream.iterate(id, unit -> !unit.isEmpty(), this::around).toList();
     }
 
     /** The expected custody of an item; a packed item has the custody of its outermost unit. */
-    Optional<ItemState.Custody> custody(ItemState state) {
+    public Optional<ItemState.Custody> custody(ItemState state) {
         if (state.unit().isEmpty()) {
             return Optional.of(state.custody());
         }
         return topmost(state.unit()).filter(UnitState::sure).map(UnitState::custody);
     }
 
-    /** Whether a recall is being lifted by an uncertified step. */
-    boolean isLifting() {
-        return lifting;
-    }
-
     /** Applies one more uncertified step. */
-    void expect(String author, Statement step) {
+    public void expect(String author, Statement step) {
         if (step instanceof Movement movement) {
             move(author, movement);
         } else if (step instanceof Packing packing) {
             pack(author, packing);
         } else if (step instanceof Building building) {
-            change(building.parts().items(), state -> state.withStatus(UNSURE));
+            states.change(building.parts().items(), state -> state.withStatus(UNSURE));
             unsure(building.item());
         } else if (step instanceof Ownership owner) {
             unsure(owner.item());
-        } else if (step instanceof Lift) {
-            lifting = true;
         }
     }
 
     private void unsure(ItemName item) {
-        change(
+        states.change(
                 List.of(new BatchItems(item.batch(), Ranges.of(item.index(), item.index()))),
                 state -> state.withStatus(UNSURE));
     }
 
     private void move(String author, Movement movement) {
         if (movement.goods() instanceof Goods.Loose loose) {
-            change(loose.items(), state -> after(author, movement, state));
+            states.change(loose.items(), state -> after(author, movement, state));
             return;
         }
         String id = ((Goods.OfUnit) movement.goods()).unit();
@@ -166,25 +215,21 @@ public final class ExpectedGoods {
         boolean in = packing instanceof Pack;
         ItemState.Custody around =
                 topmost(packing.unit()).map(UnitState::custody).orElse(held(author, ""));
-        change(
+        states.change(
                 packing.contents().items(),
                 state ->
                         state.withStatus(ItemState.RELEASED).withCustody(around).withUnit(in ? packing.unit() : ""));
+        itemsOnceIn(packing.unit()).addAll(packing.contents().items());
         for (String inner : packing.contents().units()) {
-            units.put(inner, Optional.of(new UnitState(around, in ? packing.unit() : "", true)));
+            // the validators refuse a circle
+            if (!outwards(packing.unit()).contains(inner)) {
+                units.put(inner, Optional.of(new UnitState(around, in ? packing.unit() : "", true)));
+                knowInside(packing.unit(), inner);
+            }
         }
     }
 
     private static ItemState.Custody held(String custodian, String addressee) {
         return new ItemState.Custody(custodian, addressee, "");
-    }
-
-    private void change(List<BatchItems> items, UnaryOperator<ItemState> change) {
-        for (BatchItems some : items) {
-            BatchRuns known = batches.get(some.batch());
-            if (known != null) {
-                some.ranges().ranges().forEach(range -> known.change(range.first(), range.last(), change));
-            }
-        }
     }
 }

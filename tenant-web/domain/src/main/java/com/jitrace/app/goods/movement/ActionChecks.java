@@ -1,0 +1,108 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.WholeUnits;
+import com.jitrace.app.goods.despatch.DespatchBook;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks what a step says beside its goods: the days of its lot, its addressee and papers, the number of its new unit, and its time. */
+@ApplicationScoped
+class ActionChecks {
+
+    private final Databases databases;
+    private final Partners partners;
+    private final Lots lots;
+    private final LaterReturns returns;
+
+    @Inject
+    ActionChecks(Databases databases, Partners partners, Lots lots, LaterReturns returns) {
+        this.databases = databases;
+        this.partners = partners;
+        this.lots = lots;
+        this.returns = returns;
+    }
+
+    void check(Draft draft, StepRound round) {
+        Map<String, Boolean> openWays = new HashMap<>();
+        for (PlannedStep one : round.accepted()) {
+            List<Refusal> refusals = switch (one.action()) {
+                case Action.Release release ->
+                    ofRelease(draft, one, release).stream().toList();
+                case Action.Ship ship -> ofShipment(draft, one, ship, openWays);
+                case Action.Pack pack -> ofPacking(draft, pack).stream().toList();
+                default -> List.of();
+            };
+            refusals.forEach(one::refuse);
+        }
+        returns.refuseOlderSales(draft.self, round);
+    }
+
+    private Optional<Refusal> ofRelease(Draft draft, PlannedStep one, Action.Release release) {
+        if (release.lot().isEmpty()) {
+            return release.days().expires().map(day -> new Refusal("", "capture.expiry-needs-lot"));
+        }
+        String lot = release.lot().get();
+        String key = Draft.lotKey(one.products(), lot);
+        LotDays known = draft.lotDays.computeIfAbsent(
+                key,
+                first -> databases
+                        .read(
+                                draft.self,
+                                session -> lots.find(
+                                        session, one.products().iterator().next(), lot))
+                        .map(ProductionLot::days)
+                        .orElse(LotDays.NONE));
+        LotDays all = known.or(release.days());
+        Optional<Refusal> refusal = LabelledRelease.contradiction(lot, known, release.days())
+                .or(() -> all.made().filter(all::isExpiredOn).map(made -> new Refusal("", "lots.order")));
+        draft.lotDays.put(key, refusal.isEmpty() ? all : known);
+        return refusal;
+    }
+
+    private List<Refusal> ofShipment(Draft draft, PlannedStep one, Action.Ship ship, Map<String, Boolean> openWays) {
+        List<String> torn = ship.partialCase() == ShipGoods.PartialCase.ASK
+                ? new WholeUnits(draft.goods, Act.SHIP, one.goods).opened()
+                : List.of();
+        if (!torn.isEmpty()) {
+            return torn.stream()
+                    .map(unit -> BlockedGoods.of(BlockReason.TORN, NamedGoods.unit(unit), "")
+                            .refusal())
+                    .toList();
+        }
+        boolean allowed = one.goods.stream()
+                .map(BrandShare::party)
+                .allMatch(from ->
+                        openWays.computeIfAbsent(from.id() + ship.to(), first -> partners.mayShip(from, ship.to())));
+        return allowed ? DespatchBook.refusals(ship.advice()) : List.of(new Refusal("", "partners.not-for-shipping"));
+    }
+
+    /** A number can be used again after a year, or when its unit is empty. */
+    private static Optional<Refusal> ofPacking(Draft draft, Action.Pack pack) {
+        return pack.label()
+                .map(Sscc::value)
+                .filter(number -> pack.target() == Action.Pack.Target.NEW && draft.recentNumbers.contains(number))
+                .filter(number -> !draft.goods
+                        .contents(draft.unitId(number).orElseThrow())
+                        .isEmpty())
+                .map(number -> new Refusal(number, "capture.sscc-in-use"));
+    }
+}

@@ -1,0 +1,155 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Pack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Sell;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.Unpack;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The goods of similar steps that one entry names.
+ *
+ * @param share of a packing or unpacking, its unit
+ * @param contents what goes into that unit or comes out of it
+ * @param label the new number of that unit
+ * @param pallet off which a shipped case is taken first
+ */
+record PlannedEntry(
+        Action action,
+        Recording.Event event,
+        BrandShare share,
+        Optional<Packing.Contents> contents,
+        Optional<Sscc> label,
+        Optional<String> pallet) {
+
+    /** The same for each business step, so that the chain does not tell competitors which it was. */
+    private static final String BUSINESS_STEP_KIND = "pack-step";
+
+    /** So many ids fit into the bytes of an entry. */
+    private static final int UNITS_MAX = 500;
+
+    /** The entries for steps that differ only in their goods and times. */
+    static List<PlannedEntry> of(Draft draft, List<PlannedStep> alike) {
+        return alike.getFirst().target.isEmpty() ? movements(draft, alike) : packings(draft, alike);
+    }
+
+    /** A unit that several steps fill moves at the time of the last. */
+    private static List<PlannedEntry> movements(Draft draft, List<PlannedStep> alike) {
+        Map<String, PlannedStep> lastOfUnit = new HashMap<>();
+        alike.forEach(one -> one.moved.forEach(share -> share.unit()
+                .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
+        List<PlannedEntry> entries = new ArrayList<>();
+        for (List<PlannedStep> atOnce : StepRound.grouped(alike, one -> one.at).values()) {
+            PlannedStep first = atOnce.getFirst();
+            List<BrandShare> shares = atOnce.stream()
+                    .flatMap(one -> one.moved.stream()
+                            .filter(share -> share.unit()
+                                    .map(lastOfUnit::get)
+                                    .orElse(one)
+                                    .equals(one)))
+                    .toList();
+            for (BrandShare share : BrandShare.joined(shares)) {
+                Optional<CanonicalJson> document = Optional.ofNullable(
+                                first.documents.get(share.party().tenant()))
+                        .map(StepDocument::json);
+                entries.add(new PlannedEntry(
+                        first.action(),
+                        event(first, document),
+                        share,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Recording.palletLeft(draft.goods, first.step.act(), share)));
+            }
+        }
+        return entries;
+    }
+
+    private static List<PlannedEntry> packings(Draft draft, List<PlannedStep> alike) {
+        PlannedStep last = Collections.max(alike, Comparator.comparingLong(one -> one.at));
+        List<BrandShare> goods =
+                alike.stream().flatMap(one -> one.moved.stream()).toList();
+        BrandShare unit = BrandShare.together(Goods.unit(last.target), goods);
+        List<PlannedEntry> entries = new ArrayList<>();
+        for (Packing.Contents contents : portions(BrandShare.itemsOf(goods), BrandShare.unitsOf(goods))) {
+            Optional<Sscc> label = draft.takeLabel(last.target);
+            Recording.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc.value())));
+            entries.add(new PlannedEntry(last.action(), event, unit, Optional.of(contents), label, Optional.empty()));
+        }
+        return entries;
+    }
+
+    private static List<Packing.Contents> portions(List<BatchItems> items, List<String> units) {
+        if (ItemLists.ranges(items) + units.size() <= UNITS_MAX && ItemLists.count(items) <= Limits.ENTRY_ITEMS_MAX) {
+            return List.of(new Packing.Contents(items, units));
+        }
+        List<Packing.Contents> portions = new ArrayList<>();
+        ItemLists.portions(items).forEach(some -> portions.add(new Packing.Contents(some, List.of())));
+        for (int from = 0; from < units.size(); from += UNITS_MAX) {
+            portions.add(
+                    new Packing.Contents(List.of(), units.subList(from, Math.min(units.size(), from + UNITS_MAX))));
+        }
+        return portions;
+    }
+
+    private static Recording.Event event(PlannedStep one, Optional<CanonicalJson> document) {
+        return new Recording.Event(one.step.act(), one.step.where(), one.at, document);
+    }
+
+    /** @param lot of a release */
+    List<Statement> statements(Details details, Optional<Lots.Named> lot) {
+        Goods goods = share.goods();
+        return switch (action) {
+            case Action.Release release ->
+                lot.map(named -> named.releasing(goods, details))
+                        .orElseGet(() -> List.of(new Release(goods, Optional.empty(), details)));
+            case Action.Pack pack -> List.of(new Pack(share.unit().orElseThrow(), contents.orElseThrow(), details));
+            case Action.Unpack unpack ->
+                List.of(new Unpack(share.unit().orElseThrow(), contents.orElseThrow(), details));
+            case Action.Ship ship -> List.of(new Ship(goods, ship.to(), details));
+            case Action.Transfer transfer ->
+                List.of(new Ship(goods, share.party().id(), details), new Receive(goods, details));
+            case Action.Receive receive -> List.of(new Receive(goods, details));
+            case Action.Sell sell -> List.of(new Sell(goods, details));
+            case Action.Return back -> List.of(new Return(goods, details));
+            case Action.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));
+            case Action.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
+        };
+    }
+
+    /** Changes the goods as the chain will. */
+    void applyTo(ExpectedGoods goods) {
+        String author = share.party().id();
+        Details details = event.where()
+                .map(where -> Details.none().withPlace(Place.of(where.region())))
+                .orElse(Details.none());
+        pallet.ifPresent(around -> goods.expect(
+                author, new Unpack(around, Packing.Contents.of(share.unit().orElseThrow()), details)));
+        statements(details, Optional.empty()).forEach(statement -> goods.expect(author, statement));
+    }
+}

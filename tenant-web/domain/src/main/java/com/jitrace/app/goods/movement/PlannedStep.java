@@ -1,0 +1,119 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One step while its list is checked. */
+final class PlannedStep {
+
+    final Step step;
+    final long at;
+
+    /** The items that it names one by one. */
+    final List<BrandShare> namedItems;
+
+    final List<String> namedUnits;
+    final List<Refusal> refusals = new ArrayList<>();
+    final List<PackFinding> findings = new ArrayList<>();
+
+    /** Its items and units, as the earlier steps leave them. */
+    List<BrandShare> goods = List.of();
+
+    /** The items in those units. */
+    List<BrandShare> contents = List.of();
+
+    /** Its goods as entries name them: with a unit in place of the items that fill it. */
+    List<BrandShare> moved = List.of();
+
+    /** The id of the unit that it packs or unpacks, or "". */
+    String target = "";
+
+    boolean targetRefused;
+
+    /** Whether an earlier step of the list has any of its items. */
+    boolean follows;
+
+    boolean predictable = true;
+    Map<OrganisationId, StepDocument> documents = Map.of();
+
+    PlannedStep(Step step, long now, List<BrandShare> namedItems) {
+        this.step = step;
+        this.at = Math.min(now, step.at().orElse(now));
+        this.namedItems = namedItems;
+        this.namedUnits = step.goods().units();
+    }
+
+    Action action() {
+        return step.action();
+    }
+
+    /** All items, also those in its units. */
+    List<BatchItems> items() {
+        return BrandShare.itemsOf(
+                contents.isEmpty()
+                        ? goods
+                        : Stream.concat(goods.stream(), contents.stream()).toList());
+    }
+
+    Set<String> products() {
+        return goods.size() == 1
+                ? goods.getFirst().products()
+                : goods.stream().flatMap(share -> share.products().stream()).collect(Collectors.toSet());
+    }
+
+    /** The label of the lot that it releases. */
+    Optional<String> lot() {
+        return action() instanceof Action.Release release ? release.lot() : Optional.empty();
+    }
+
+    /** The name of the unit that it packs or unpacks. */
+    Optional<String> targetName() {
+        return switch (action()) {
+            case Action.Pack pack -> Optional.of(pack.unit());
+            case Action.Unpack unpack -> Optional.of(unpack.unit());
+            default -> Optional.empty();
+        };
+    }
+
+    /** Whether all items of a unit stand for the unit. */
+    boolean keepsUnits() {
+        return action() instanceof Action.Pack pack
+                ? pack.wholeCases()
+                : step.act() == Act.SHIP || step.act() == Act.RECEIVE;
+    }
+
+    /** Whether the door is told which units it opens. The command of a till saves the queries for that. */
+    boolean reportsOpenedUnits() {
+        return step.goods() instanceof Selection.Found && (step.act() == Act.SHIP || step.act() == Act.SELL);
+    }
+
+    boolean isAccepted() {
+        return refusals.isEmpty();
+    }
+
+    void refuse(Refusal refusal) {
+        if (refusals.size() < Ruling.REFUSALS_MAX && !refusals.contains(refusal)) {
+            refusals.add(refusal);
+        }
+    }
+
+    void refuseTarget(Refusal refusal) {
+        targetRefused |= isAccepted();
+        refuse(refusal);
+    }
+}

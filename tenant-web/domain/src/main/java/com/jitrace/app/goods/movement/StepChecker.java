@@ -1,0 +1,143 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.WholeUnits;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Checks a list of steps in its order: each against the goods as the accepted steps before it leave them. The goods are read once, and the rules are
+ * asked once for each round of independent steps, so the work grows in proportion to the list.
+ */
+@ApplicationScoped
+class StepChecker {
+
+    private final Databases databases;
+    private final StepResolver resolver;
+    private final StepJudge judge;
+    private final Projector projector;
+    private final ReadModel model;
+    private final UnitLabels labels;
+
+    @Inject
+    StepChecker(
+            Databases databases,
+            StepResolver resolver,
+            StepJudge judge,
+            Projector projector,
+            ReadModel model,
+            UnitLabels labels) {
+        this.databases = databases;
+        this.resolver = resolver;
+        this.judge = judge;
+        this.projector = projector;
+        this.model = model;
+        this.labels = labels;
+    }
+
+    /** Writes nothing, and checks no roles. Call it outside transactions. */
+    CheckedSteps check(OrganisationId self, List<Step> steps) {
+        // to check one refused step twice costs less than a further query for each sale
+        long height = steps.size() > 1 ? height(self) : -1;
+        return checked(Optional.of(draft(self, steps))
+                .filter(draft -> !draft.mayBeOutdated || !hasNewerBlocks(self, height))
+                .orElseGet(() -> draft(self, steps)));
+    }
+
+    private boolean hasNewerBlocks(OrganisationId self, long height) {
+        projector.follow(self);
+        return height(self) != height;
+    }
+
+    private long height(OrganisationId self) {
+        return databases.read(self, session -> model.cursor(session).height());
+    }
+
+    private Draft draft(OrganisationId self, List<Step> steps) {
+        Draft draft = resolver.read(self, steps);
+        StepRound round = new StepRound();
+        for (PlannedStep next : draft.steps) {
+            if (!joins(draft, round, next)) {
+                List<PlannedEntry> entries = decide(draft, round);
+                draft.advance(round.accepted(), entries);
+                round = new StepRound();
+                resolver.locate(draft, next);
+            }
+            if (next.isAccepted()) {
+                round.add(next);
+            }
+        }
+        decide(draft, round);
+        return draft;
+    }
+
+    private boolean joins(Draft draft, StepRound round, PlannedStep next) {
+        if (!round.mayTake(next, draft)) {
+            return false;
+        }
+        resolver.locate(draft, next);
+        return !next.isAccepted() || !round.hasItemsOf(next);
+    }
+
+    /** Returns the entries that it has added to the draft. */
+    private List<PlannedEntry> decide(Draft draft, StepRound round) {
+        List<PlannedStep> steps = round.accepted();
+        if (steps.isEmpty() || steps.getFirst().action() instanceof Action.Unpredictable) {
+            return List.of();
+        }
+        judge.judge(draft, round, steps.getFirst().step.act());
+        List<BrandShare> leaving = round.accepted().stream()
+                .filter(PlannedStep::reportsOpenedUnits)
+                .flatMap(one -> one.namedItems.stream())
+                .toList();
+        draft.openedUnits.addAll(new WholeUnits(draft.goods, Act.SHIP, leaving).opened());
+        List<PlannedEntry> entries = round.alike().stream()
+                .flatMap(alike -> PlannedEntry.of(draft, alike).stream())
+                .toList();
+        draft.entries.addAll(entries);
+        return entries;
+    }
+
+    /** Replaces the ids of units by the numbers on their labels, which users know. */
+    private CheckedSteps checked(Draft draft) {
+        if (draft.openedUnits.isEmpty() && draft.steps.stream().allMatch(PlannedStep::isAccepted)) {
+            return new CheckedSteps(draft, List.of());
+        }
+        return databases.read(draft.self, session -> {
+            Map<String, String> numbers = new HashMap<>();
+            draft.labels.forEach((unit, label) -> numbers.put(unit, label.value()));
+            UnaryOperator<String> label = unit ->
+                    numbers.computeIfAbsent(unit, id -> labels.sscc(session, id).orElse(id));
+            draft.steps.forEach(one -> one.refusals.replaceAll(refusal -> labelled(refusal, label)));
+            return new CheckedSteps(draft, draft.openedUnits.stream().map(label).toList());
+        });
+    }
+
+    private static Refusal labelled(Refusal refusal, UnaryOperator<String> label) {
+        Refusal named = refusal.blocked()
+                .filter(one -> one.why().namesUnit())
+                .map(one -> one.about(label.apply(one.other())).refusal())
+                .orElse(refusal);
+        return named.blocked()
+                .map(BlockedGoods::goods)
+                .filter(goods -> !goods.isItems())
+                .map(unit -> named.about(NamedGoods.unit(label.apply(unit.unit()))))
+                .orElse(named);
+    }
+}

@@ -1,0 +1,121 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Asks the rules about a round of steps, stage by stage, and gives each step the refusals and findings that concern it. */
+@ApplicationScoped
+class StepJudge {
+
+    private final MovementRules rules;
+    private final StepCustody custody;
+    private final ActionChecks actions;
+
+    @Inject
+    StepJudge(MovementRules rules, StepCustody custody, ActionChecks actions) {
+        this.rules = rules;
+        this.custody = custody;
+        this.actions = actions;
+    }
+
+    void judge(Draft draft, StepRound round, Act act) {
+        int checkedTogether = 0;
+        for (MovementRule.Stage stage : MovementRule.Stage.values()) {
+            boolean needsState = stage == MovementRule.Stage.CUSTODY || stage == MovementRule.Stage.PACKS;
+            List<PlannedStep> open = round.accepted();
+            if (stage == MovementRule.Stage.CUSTODY) {
+                custody.check(draft, round);
+                checkedTogether = open.size();
+            }
+            List<MovementRule> asked = rules.of(stage, Movement.Procedure.PLAIN, act);
+            if (!asked.isEmpty()) {
+                StepRound.grouped(
+                                open.stream()
+                                        .filter(one -> one.predictable || !needsState)
+                                        .toList(),
+                                one -> RuleQuestion.of(one, stage))
+                        .forEach((question, steps) -> decide(round, steps, some -> ask(draft, asked, question, some)));
+            }
+        }
+        actions.check(draft, round);
+        // without the refused steps, the others may no longer fill their case
+        while (round.accepted().size() < checkedTogether) {
+            checkedTogether = round.accepted().size();
+            custody.check(draft, round);
+        }
+    }
+
+    private static Ruling ask(Draft draft, List<MovementRule> asked, RuleQuestion question, List<PlannedStep> steps) {
+        return question.about(steps, draft.earlier).stream()
+                .flatMap(movement -> asked.stream().map(rule -> rule.judge(draft.self, movement)))
+                .reduce(Ruling.of(List.of()), Ruling::and);
+    }
+
+    /** Asks again without the refused steps, because a rule may stop at its first kind of refusal. */
+    private static void decide(StepRound round, List<PlannedStep> steps, Function<List<PlannedStep>, Ruling> ask) {
+        List<PlannedStep> open = steps;
+        while (!open.isEmpty()) {
+            Ruling ruling = ask.apply(open);
+            if (ruling.refusals().isEmpty()) {
+                keep(round, open, ruling);
+                return;
+            }
+            Set<PlannedStep> refused = new HashSet<>();
+            if (open.size() > 1) {
+                refuseByItems(round, ruling, refused);
+            }
+            if (refused.isEmpty()) {
+                refuseByProducts(open, ask, refused);
+            }
+            if (open.stream().noneMatch(refused::contains)) {
+                open.forEach(one -> ruling.refusals().forEach(one::refuse));
+                return;
+            }
+            open = open.stream().filter(one -> !refused.contains(one)).toList();
+        }
+    }
+
+    private static void keep(StepRound round, List<PlannedStep> steps, Ruling ruling) {
+        if (!ruling.documents().isEmpty()) {
+            steps.forEach(one -> one.documents = ruling.documents());
+        }
+        ruling.remarks()
+                .forEach(remark ->
+                        round.forEachWith(remark.goods(), (one, items) -> one.findings.add(remark.finding())));
+    }
+
+    private static void refuseByItems(StepRound round, Ruling ruling, Set<PlannedStep> refused) {
+        for (Refusal refusal : ruling.refusals()) {
+            refusal.blocked()
+                    .ifPresent(blocked -> round.forEachWith(blocked.goods(), (one, items) -> {
+                        one.refuse(refusal.about(items));
+                        refused.add(one);
+                    }));
+        }
+    }
+
+    /** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
+    private static void refuseByProducts(
+            List<PlannedStep> steps, Function<List<PlannedStep>, Ruling> ask, Set<PlannedStep> refused) {
+        Collection<List<PlannedStep>> byProducts =
+                StepRound.grouped(steps, PlannedStep::products).values();
+        if (byProducts.size() == 1) {
+            return;
+        }
+        for (List<PlannedStep> some : byProducts) {
+            ask.apply(some).refusals().stream()
+                    .filter(refusal -> refusal.blocked().isEmpty())
+                    .forEach(refusal -> {
+                        some.forEach(one -> one.refuse(refusal));
+                        refused.addAll(some);
+                    });
+        }
+    }
+}

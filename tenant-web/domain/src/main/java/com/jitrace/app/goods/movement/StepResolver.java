@@ -1,0 +1,208 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.CustodyCheck;
+import com.jitrace.app.goods.custody.WholeUnits;
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.ExpectedGoodsReader;
+import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the goods of all steps of a list at once, and finds those of each step when it is its turn. */
+@ApplicationScoped
+class StepResolver {
+
+    /** The clock of a till may be fast. */
+    private static final long AHEAD_MILLIS_MAX = 300_000;
+
+    private static final Pattern PARTY = Pattern.compile("[0-9a-f]{32}");
+
+    private final Databases databases;
+    private final SelectionResolver resolver;
+    private final ExpectedGoodsReader reader;
+    private final UnitLabels labels;
+    private final Clock clock;
+    private final Ids ids;
+
+    @Inject
+    StepResolver(
+            Databases databases,
+            SelectionResolver resolver,
+            ExpectedGoodsReader reader,
+            UnitLabels labels,
+            Clock clock,
+            Ids ids) {
+        this.databases = databases;
+        this.resolver = resolver;
+        this.reader = reader;
+        this.labels = labels;
+        this.clock = clock;
+        this.ids = ids;
+    }
+
+    Draft read(OrganisationId self, List<Step> steps) {
+        long now = clock.millis();
+        List<PlannedStep> planned =
+                steps.stream().map(step -> named(self, step, now)).toList();
+        List<String> numbers = steps.stream()
+                .flatMap(step -> step.action() instanceof Action.Pack pack ? pack.label().stream() : Stream.empty())
+                .map(Sscc::value)
+                .toList();
+        Set<String> names = new HashSet<>(numbers);
+        for (PlannedStep one : planned) {
+            names.addAll(one.namedUnits);
+            one.targetName().ifPresent(names::add);
+        }
+        List<BatchItems> items = BrandShare.itemsOf(
+                planned.stream().flatMap(one -> one.namedItems.stream()).toList());
+        boolean neighbours = planned.stream()
+                .anyMatch(one -> !one.namedItems.isEmpty() && (one.keepsUnits() || one.reportsOpenedUnits()));
+        return databases.read(self, session -> {
+            Map<String, String> units = labels.units(session, names);
+            ExpectedGoods goods =
+                    reader.read(session, new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
+            return new Draft(
+                    self,
+                    planned,
+                    goods,
+                    units,
+                    labels.recentAmong(
+                            session, numbers.stream().filter(units::containsKey).toList()));
+        });
+    }
+
+    private PlannedStep named(OrganisationId self, Step step, long now) {
+        ResolvedSelection items = misformed(step, now)
+                .map(refusal -> new ResolvedSelection(List.of(), List.of(refusal)))
+                .orElseGet(() -> resolver.withoutUnits(self, step.goods()));
+        PlannedStep planned = new PlannedStep(step, now, items.shares());
+        planned.refusals.addAll(items.refusals());
+        if (planned.isAccepted() && planned.namedItems.isEmpty() && planned.namedUnits.isEmpty()) {
+            planned.refuse(new Refusal("", "capture.no-items"));
+        }
+        return planned;
+    }
+
+    private static Optional<Refusal> misformed(Step step, long now) {
+        long at = step.at().orElse(now);
+        if (at > now + AHEAD_MILLIS_MAX || !EventTime.isRecent(Math.min(at, now), now)) {
+            return Optional.of(new Refusal("at", "capture.time-window"));
+        }
+        return switch (step.action()) {
+            case Action.Ship ship
+            when !PARTY.matcher(ship.to()).matches() -> Optional.of(new Refusal("", "capture.unknown-addressee"));
+            case Action.PackStep business
+            when business.name().isEmpty() -> Optional.of(new Refusal("", "packs.no-step"));
+            case Action.Release release ->
+                release.lot().filter(lot -> !Lots.isLabel(lot)).map(lot -> new Refusal(lot, "capture.lot-form"));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Finds the step's goods as the draft has them now, or refuses it. */
+    void locate(Draft draft, PlannedStep one) {
+        Map<Goods, BrandShare> units = new LinkedHashMap<>();
+        for (String name : one.namedUnits) {
+            resolver.unitAmong(draft.self, draft.goods, name, draft.unitId(name), one::refuse)
+                    .ifPresentOrElse(unit -> units.put(unit.goods(), unit), () -> draft.mayBeOutdated = true);
+        }
+        one.goods = units.isEmpty()
+                ? one.namedItems
+                : Stream.concat(one.namedItems.stream(), units.values().stream())
+                        .toList();
+        if (one.isAccepted()) {
+            misfit(one)
+                    .ifPresentOrElse(
+                            one::refuse, () -> one.targetName().ifPresent(name -> findTarget(draft, one, name)));
+            open(draft, one);
+        }
+    }
+
+    private static Optional<Refusal> misfit(PlannedStep one) {
+        if (one.lot().isPresent() && one.products().size() != 1) {
+            return one.lot().map(lot -> new Refusal(lot, "capture.lot-one-product"));
+        }
+        boolean needsItems = one.step.act() == Act.RELEASE || one.step.act() == Act.RETURN;
+        return needsItems && !one.namedUnits.isEmpty()
+                ? Optional.of(new Refusal("", "capture.no-unit"))
+                : Optional.empty();
+    }
+
+    private static void open(Draft draft, PlannedStep one) {
+        if (one.action() instanceof Action.Ship ship
+                && ship.partialCase() == ShipGoods.PartialCase.WHOLE
+                && holds(draft, one.namedItems)) {
+            WholeUnits whole = new WholeUnits(draft.goods, Act.SHIP, one.goods);
+            whole.keepAllClosed();
+            one.goods = whole.divide(one.goods);
+        }
+        one.contents = one.goods.stream()
+                .flatMap(
+                        share -> share.unit().stream().flatMap(unit -> share.with(draft.goods.contents(unit)).stream()))
+                .toList();
+        // these entries cannot name a unit
+        if (!one.contents.isEmpty() && (one.step.act() == Act.SELL || one.step.act() == Act.OBSERVE)) {
+            one.goods = BrandShare.joined(Stream.concat(one.namedItems.stream(), one.contents.stream())
+                    .toList());
+            one.contents = List.of();
+        }
+        for (ItemMap.Part<EarlierSteps.History> part : draft.earlier.of(one.items())) {
+            one.follows |= !part.value().steps().isEmpty();
+            one.predictable &= part.value().predictable();
+        }
+    }
+
+    private static boolean holds(Draft draft, List<BrandShare> shares) {
+        return shares.stream()
+                .allMatch(share -> new CustodyCheck(draft.goods, share.party().id(), share.own())
+                        .items(Act.SHIP, share.items(), "")
+                        .isEmpty());
+    }
+
+    private void findTarget(Draft draft, PlannedStep one, String name) {
+        boolean exists = draft.unitId(name)
+                .filter(id ->
+                        draft.labels.containsKey(id) || draft.goods.unit(id).isPresent())
+                .isPresent();
+        Action.Pack.Target wanted = one.action() instanceof Action.Pack pack ? pack.target() : Action.Pack.Target.KNOWN;
+        if (!exists && wanted != Action.Pack.Target.NEW) {
+            Optional<Sscc> number = Sscc.read(name);
+            if (wanted == Action.Pack.Target.KNOWN || number.isEmpty()) {
+                one.refuseTarget(new Refusal(
+                        name, number.isEmpty() && Sscc.isMeant(name) ? "capture.sscc-check" : "capture.unknown-unit"));
+                return;
+            }
+            // a packing that the chain refused has left its label, and the id is used again
+            draft.createUnit(name, draft.unitId(name).orElseGet(ids::next), number.get());
+        }
+        one.target = draft.unitId(name).orElseThrow();
+        if (one.action() instanceof Action.Pack pack) {
+            pack.label().ifPresent(label -> draft.labels.put(one.target, label));
+        }
+    }
+}

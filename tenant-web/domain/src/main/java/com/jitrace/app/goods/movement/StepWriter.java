@@ -1,0 +1,142 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.despatch.DespatchBook;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.GatedParts;
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** Writes the entries of checked steps, with their lots, labels and despatches. */
+@ApplicationScoped
+class StepWriter {
+
+    private final Recording recording;
+    private final Lots lots;
+    private final UnitLabels labels;
+    private final DespatchBook book;
+
+    @Inject
+    StepWriter(Recording recording, Lots lots, UnitLabels labels, DespatchBook book) {
+        this.recording = recording;
+        this.lots = lots;
+        this.labels = labels;
+        this.book = book;
+    }
+
+    /** The work for one transaction of the user's organisation. Call this outside transactions. */
+    Function<Session, Recorded> of(SignedIn who, CheckedSteps checked) {
+        if (!who.organisation().equals(checked.organisation())) {
+            throw new IllegalArgumentException("the steps were checked for another organisation");
+        } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
+            throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
+        }
+        Map<String, Party> advised = new HashMap<>();
+        for (PlannedEntry entry : checked.entries()) {
+            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
+                advised.computeIfAbsent(ship.to(), book::addressee);
+            }
+        }
+        return session -> write(session, who, checked, advised);
+    }
+
+    private Recorded write(Session session, SignedIn who, CheckedSteps checked, Map<String, Party> advised) {
+        List<BrandShare> received = checked.entries().stream()
+                .filter(entry -> entry.action() instanceof Action.Receive)
+                .map(PlannedEntry::share)
+                .toList();
+        // a gate may have been opened since the check
+        if (!received.isEmpty() && recording.isForGate(session, Act.RECEIVE, received)) {
+            return new Recorded.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
+        }
+        Map<String, Sscc> numbers = new HashMap<>();
+        checked.entries()
+                .forEach(entry -> entry.label()
+                        .ifPresent(label -> numbers.put(entry.share().unit().orElseThrow(), label)));
+        labels.keepAll(session, numbers);
+        List<Long> rows = new ArrayList<>();
+        for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
+            rows.addAll(send(session, who, ofOneAct, advised));
+        }
+        Optional<Recorded.Unit> unit = checked.entries().reversed().stream()
+                .filter(entry -> entry.contents().isPresent())
+                .findFirst()
+                .flatMap(entry -> entry.share().unit())
+                .map(id -> new Recorded.Unit(id, labels.sscc(session, id).orElse(id)));
+        return new Recorded.Waiting(rows, checked.items(), unit, List.of(), checked.findings());
+    }
+
+    /** A record has one act, so that it can be listed and corrected as that. */
+    private static List<List<PlannedEntry>> byAct(List<PlannedEntry> entries) {
+        List<List<PlannedEntry>> all = new ArrayList<>();
+        for (PlannedEntry entry : entries) {
+            if (all.isEmpty()
+                    || all.getLast().getLast().event().act() != entry.event().act()) {
+                all.add(new ArrayList<>());
+            }
+            all.getLast().add(entry);
+        }
+        return all;
+    }
+
+    private List<Long> send(Session session, SignedIn who, List<PlannedEntry> planned, Map<String, Party> advised) {
+        Recording.Entries entries =
+                recording.begin(session, planned.getFirst().event().act().written());
+        Map<Goods, DespatchBook.Addressed> advices = new LinkedHashMap<>();
+        Map<String, String> lotIds = new HashMap<>();
+        for (PlannedEntry entry : planned) {
+            BrandShare share = entry.share();
+            entries.add(
+                    entry.event(),
+                    share,
+                    entry.pallet(),
+                    (same, details) -> entry.statements(details, lot(session, entry, lotIds)));
+            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
+                advices.put(
+                        share.goods(),
+                        new DespatchBook.Addressed(
+                                share.party(), Objects.requireNonNull(advised.get(ship.to())), ship.advice()));
+            }
+        }
+        if (!(entries.send(who) instanceof Recorded.Waiting waiting)) {
+            throw new IllegalStateException("the read model has lost an authorisation since the steps were checked");
+        }
+        book.note(session, waiting, advices);
+        return waiting.outboxIds();
+    }
+
+    private Optional<Lots.Named> lot(Session session, PlannedEntry entry, Map<String, String> lotIds) {
+        if (!(entry.action() instanceof Action.Release(Optional<String> label, LotDays days)) || label.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> product = entry.share().products();
+        String key = Draft.lotKey(product, label.get());
+        Lots.Named lot = lotIds.containsKey(key)
+                ? new Lots.Named(lotIds.get(key), Optional.empty())
+                : lots.named(session, product.iterator().next(), label.get());
+        lotIds.put(key, lot.id());
+        lots.addDays(session, lot.id(), days);
+        return Optional.of(lot);
+    }
+}

@@ -1,0 +1,87 @@
+package com.jitrace.app.goods.movement.step;
+
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.chain.entry.Act;
+import java.util.Optional;
+
+/** An act with what only this act needs. */
+public sealed interface Action {
+
+    /** What an authorisation must allow. */
+    default Act act() {
+        return switch (this) {
+            case Release release -> Act.RELEASE;
+            case Pack pack -> Act.PACK;
+            case Unpack unpack -> Act.UNPACK;
+            case Ship ship -> Act.SHIP;
+            case Transfer transfer -> Act.SHIP;
+            case Receive receive -> Act.RECEIVE;
+            case Sell sell -> Act.SELL;
+            case Return back -> Act.RETURN;
+            case PackStep step -> Act.OBSERVE;
+            case Unpredictable other -> other.recordedAs();
+        };
+    }
+
+    /**
+     * @param lot its printed label
+     * @param days as the door has read them. The lot gets those that it lacks, and the step is refused if it has another expiry.
+     */
+    record Release(Optional<String> lot, LotDays days) implements Action {
+        /** @param lot or "" */
+        public static Release of(String lot, LotDays days) {
+            return new Release(Optional.of(lot).filter(label -> !label.isEmpty()), days);
+        }
+    }
+
+    /**
+     * @param unit its SSCC or id
+     * @param label the number that it gets
+     * @param wholeCases whether all items of a case stand for the case; otherwise packed items are refused
+     */
+    record Pack(String unit, Target target, Optional<Sscc> label, boolean wholeCases) implements Action {
+
+        public enum Target {
+            KNOWN,
+            /** The door has made its id. */
+            NEW,
+            /** An SSCC that no unit has creates one. */
+            KNOWN_OR_NEW
+        }
+
+        public static Pack into(String unit) {
+            return new Pack(unit, Target.KNOWN_OR_NEW, Optional.empty(), false);
+        }
+    }
+
+    /** @param unit the SSCC or id of the one that directly contains the goods */
+    record Unpack(String unit) implements Action {}
+
+    /** @param to the addressee's party */
+    record Ship(String to, DespatchAdvice advice, ShipGoods.PartialCase partialCase) implements Action {
+        public Ship(String to, DespatchAdvice advice) {
+            this(to, advice, ShipGoods.PartialCase.PIECES);
+        }
+    }
+
+    /** To another site of the same organisation, which is the step's place. */
+    record Transfer() implements Action {}
+
+    record Receive() implements Action {}
+
+    record Sell() implements Action {}
+
+    record Return() implements Action {}
+
+    /** @param name of an industry pack's business step, {@code pack.step} */
+    record PackStep(String name) implements Action {}
+
+    /**
+     * Stands for a correction or for work at the bench in a list that is only checked. Custody and packs are not asked about later steps with its
+     * goods, whose state is known only once it is final.
+     */
+    record Unpredictable(Act recordedAs) implements Action {}
+}

@@ -1,0 +1,42 @@
+package com.jitrace.app.goods.movement.step;
+
+import com.jitrace.chain.entry.Act;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the rows of a table of movements can record. */
+public enum TableAct {
+    SHIP(Act.SHIP),
+    RECEIVE(Act.RECEIVE),
+    SELL(Act.SELL),
+    RETURN(Act.RETURN),
+    RELEASE(Act.RELEASE),
+    PACK(Act.PACK),
+    /** Business steps of industry packs; each row names its own. */
+    STEP(Act.OBSERVE);
+
+    private final Act act;
+
+    TableAct(Act act) {
+        this.act = act;
+    }
+
+    public Act act() {
+        return act;
+    }
+
+    /** As REST and routes write it. */
+    public String written() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static List<String> allWritten() {
+        return Stream.of(values()).map(TableAct::written).toList();
+    }
+
+    public static Optional<TableAct> read(String written) {
+        return Stream.of(values()).filter(one -> one.written().equals(written)).findFirst();
+    }
+}

@@ -1,0 +1,108 @@
+package com.jitrace.app.web.rest.route;
+
+import com.jitrace.app.exchange.epcis.format.Epc;
+import com.jitrace.app.exchange.epcis.format.EpcisEvent;
+import com.jitrace.app.exchange.epcis.format.Namespaces;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * One step of a story, which each door can tell in its own form.
+ *
+ * @param labels codes of the batch, or the SSCC of a case
+ * @param other the lot, the case, the addressee, the pack's step, or ""
+ */
+record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values) {
+
+    private static final String REGION = "DE-HH";
+
+    /** In the order of an ordinary life. */
+    enum Kind {
+        RELEASE("releases", "lot", "commissioning"),
+        PACK("packings", "sscc", "packing"),
+        SHIP("shipments", "to", "shipping"),
+        RECEIVE("receipts", "", "receiving"),
+        STEP("steps", "step", ""),
+        SELL("sales", "", "retail_selling"),
+        RETURN("returns", "", "receiving");
+
+        final String resource;
+        private final String field;
+        private final String bizStep;
+
+        Kind(String resource, String field, String bizStep) {
+            this.resource = resource;
+            this.field = field;
+            this.bizStep = bizStep;
+        }
+
+        String act() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    Body command() {
+        Body body = Body.of("codes", labels).in(REGION);
+        body = other.isEmpty() ? body : body.and(kind.field, other);
+        return values.isEmpty() ? body : body.and("attributes", withValues(Body.EMPTY, ""));
+    }
+
+    String table() {
+        Map<String, String> cells = new TreeMap<>(values);
+        cells.put("region", REGION);
+        cells.put("time", TestRoute.APPLICATION.clock().instant().toString());
+        if (!other.isEmpty()) {
+            cells.put(kind == Kind.PACK ? "into" : kind.field, other);
+        }
+        return labels.stream()
+                .map(label -> label + "," + String.join(",", cells.values()))
+                .collect(Collectors.joining("\n", "code," + String.join(",", cells.keySet()) + "\n", "\n"));
+    }
+
+    Body event() {
+        List<String> epcs = labels.stream()
+                .map(label -> Epc.HOST + (Sscc.isMeant(label) ? "/00/" : "/01/" + batch.gtin() + "/21/") + label)
+                .toList();
+        Body event = withValues(Body.of("type", "ObjectEvent"), "jitrace:")
+                .and("action", "OBSERVE")
+                .and("eventTime", TestRoute.APPLICATION.clock().instant().toString())
+                .and("eventTimeZoneOffset", "+01:00")
+                .and("bizStep", kind.bizStep)
+                .and("readPoint", Body.of("id", EpcisEvent.REGION_URN + REGION))
+                .and(kind == Kind.PACK ? "childEPCs" : "epcList", epcs);
+        return switch (kind) {
+            case RELEASE -> event.and("action", "ADD").and("ilmd", Body.of("cbvmda:lotNumber", other));
+            case PACK ->
+                event.and("type", "AggregationEvent").and("action", "ADD").and("parentID", Epc.HOST + "/00/" + other);
+            case SHIP ->
+                event.and(
+                        "destinationList",
+                        List.of(Body.of("type", "owning_party").and("destination", EpcisEvent.PARTY_URN + other)));
+            case STEP -> event.and("bizStep", "urn:jitrace:step:" + other);
+            case RETURN -> event.and("disposition", "returned");
+            case RECEIVE, SELL -> event;
+        };
+    }
+
+    static Body document(Body... events) {
+        return Body.of("@context", List.of(Namespaces.CONTEXT, Body.of("jitrace", "urn:jitrace:epcis:")))
+                .and("type", "EPCISDocument")
+                .and("schemaVersion", "2.0")
+                .and("creationDate", "2031-01-01T00:00:00Z")
+                .and("epcisBody", Body.of("eventList", List.of(events)));
+    }
+
+    private Body withValues(Body body, String prefix) {
+        Body all = body;
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            all = all.and(prefix + value.getKey(), value.getValue());
+        }
+        return all;
+    }
+}
