@@ -68,8 +68,11 @@ public class HangingServersIT {
 
     @Test
     void anotherBrandsWebhookAndThisBrandsRecallAndRevocationGoThrough() throws Exception {
-        TestPartner down = brand.newPartner("Down");
-        TestPartner dismissed = brand.newPartner("Dismissed");
+        List<TestPartner> partners = Stream.generate(() -> brand.newPartner("Slow"))
+                .limit(HANGING_PARTNERS)
+                .toList();
+        TestPartner down = partners.getLast();
+        TestPartner dismissed = partners.getFirst();
         down.authorise(TestPartner.scope("receive"));
         dismissed.authorise(TestPartner.scope("sell"));
         Batch wine = brand.released(brand.product("Riesling"), 6);
@@ -77,7 +80,7 @@ public class HangingServersIT {
                 .record("packings", wine.all().and("sscc", "340123450000000000"))
                 .getString("unit");
         TestOrganisation other = TestOrganisation.brand(APPLICATION, "Bystander");
-        hangRoutesAndWebhooks();
+        hangRoutesAndWebhooks(partners);
         brand.admin
                 .post("shipments", Body.of("unit", pallet).and("to", down.party))
                 .expect(202);
@@ -99,16 +102,14 @@ public class HangingServersIT {
         down.distributor.record("receipts", Body.of("unit", pallet).in(TestPartner.REGION));
     }
 
-    private void hangRoutesAndWebhooks() throws InterruptedException {
+    private void hangRoutesAndWebhooks(List<TestPartner> partners) throws InterruptedException {
         CountDownLatch called = new CountDownLatch(HANGING_CALLS_MIN);
         hanging.answerBy(exchange -> {
             called.countDown();
             released.join();
         });
         connectToHangingServer(brand.organisation, Role.BRAND_ADMIN);
-        for (int i = 0; i < HANGING_PARTNERS; i++) {
-            connectToHangingServer(TestOrganisation.partner(APPLICATION, "Slow", brand.organisation), Role.DISTRIBUTOR);
-        }
+        partners.forEach(partner -> connectToHangingServer(partner.organisation, Role.DISTRIBUTOR));
         runner.start((name, work) -> {
             if (name.startsWith(WorkKind.ROUTES.label()) || name.startsWith(WorkKind.WEBHOOKS.label())) {
                 threads.add(Thread.ofPlatform().name(name).start(work));
