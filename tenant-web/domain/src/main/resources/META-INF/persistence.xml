@@ -75,7 +75,6 @@
     <class>com.jitrace.app.goods.packing.SsccSerial</class>
     <class>com.jitrace.app.goods.unit.UnitLabel</class>
     <class>com.jitrace.app.goods.lot.ProductionLot</class>
-    <class>com.jitrace.app.goods.fileimport.MovementImport</class>
     <class>com.jitrace.app.goods.delivery.Discrepancy</class>
     <class>com.jitrace.app.goods.delivery.DeliveryReport</class>
     <class>com.jitrace.app.sync.readmodel.PackedUnit</class>
@@ -89,7 +88,6 @@
     <class>com.jitrace.app.supply.part.PartNumber</class>
     <class>com.jitrace.app.supply.part.Allotment</class>
     <class>com.jitrace.app.supply.part.Draw</class>
-    <class>com.jitrace.app.supply.registration.PartImport</class>
     <class>com.jitrace.app.supply.part.SpecificationVersion</class>
     <class>com.jitrace.app.supply.part.StoredRecord</class>
     <class>com.jitrace.app.supply.part.StoredSeal</class>

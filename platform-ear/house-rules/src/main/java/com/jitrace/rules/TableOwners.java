@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 public final class TableOwners {
     private static final Pattern CREATED = Pattern.compile("CREATE TABLE (?:IF NOT EXISTS )?(\\w+)");
+    private static final Pattern DROPPED = Pattern.compile("DROP TABLE ([\\w, ]+);");
 
     /** A name without an underscore may be an ordinary word, so it counts only after a keyword. */
     private static final Pattern IN_TEXT =
@@ -36,9 +37,14 @@ public final class TableOwners {
     public static List<String> violations(Path migrations, List<Path> roots, Path owners, Path exceptions)
             throws IOException {
         Set<String> tables = new TreeSet<>();
+        Set<String> dropped = new TreeSet<>();
         for (Path file : files(migrations, ".sql")) {
             CREATED.matcher(Files.readString(file)).results().forEach(table -> tables.add(table.group(1)));
+            DROPPED.matcher(Files.readString(file))
+                    .results()
+                    .forEach(names -> dropped.addAll(List.of(names.group(1).split(", ", -1))));
         }
+        tables.removeAll(dropped);
         Set<Use> owned = read(owners);
         Set<Use> excepted = read(exceptions);
         Set<Use> foreign = uses(roots);

@@ -28,8 +28,7 @@ class LimitsInTheManualTest {
                 "docs/protect/labels.md; {goods.printing.WasteList.ENTRIES_MAX} codes or ranges",
                 "docs/protect/labels.md; up to {goods.label.logistic.LabellingUnits.LISTED_CASES_MAX} cases",
                 "docs/operate/run.md; `Idempotency-Key` | {organisation.idempotency.IdempotencyKeys.KEPT} |",
-                "docs/operate/run.md; never recorded | {goods.fileimport.ImportingMovements.DRY_RUN_KEPT} |",
-                "docs/operate/run.md; never recorded | {supply.registration.ImportingRecords.DRY_RUN_KEPT} |",
+                "docs/operate/run.md; never recorded | {organisation.importing.ImportingFiles.KEPT} |",
                 "docs/operate/run.md; | notifications | {organisation.notification.NotificationTerm.KEPT} |",
                 "docs/operate/run.md; its finished review | {restore.RecordingRestores.KEPT} |",
                 "docs/operate/mail.md; given up | after {organisation.mail.QueuedMail.TRIED_FOR} days",
@@ -105,10 +104,18 @@ class LimitsInTheManualTest {
                 "docs/trace/movements.md; | cases released and packed in one step | {goods.packing.PackingIntoCases.CASES_MAX} |",
                 "docs/trace/trade.md; first tier | {governance.PartnerQuota.PARTNERS_OF_DISTRIBUTOR_MAX} |",
                 "docs/integrate/epcis.md; | {exchange.epcis.capture.PartnerStorage.CHARACTERS_MAX} characters",
-                "docs/trace/trade.md; | {governance.PartnerQuota.PARTNERS_MAX} | | partners in a file | {governance.tier.AdmittingByFile.ROWS_MAX} |",
-                "docs/trace/trade.md; | {organisation.site.ManagingSites.SITES_MAX} | | sites in a file | {organisation.site.ManagingSites.FILE_ROWS_MAX} |",
-                "docs/trace/trade.md; | lots in a file | {goods.lot.DatingLots.ROWS_MAX} |",
-                "docs/integrate/inputs.md; | movements | {goods.fileimport.ImportFile.ROWS_MAX} | {goods.fileimport.ImportFile.COLUMNS_MAX} |"
+                "docs/trace/trade.md; | {governance.PartnerQuota.PARTNERS_MAX} |",
+                "docs/trace/trade.md; | {organisation.site.ManagingSites.SITES_MAX} |",
+                "docs/integrate/imports.md; | catalogue | {goods.catalogue.CatalogueFile.ROWS_MAX} |",
+                "docs/integrate/imports.md; | movements | {goods.fileimport.MovementColumns.ROWS_MAX} |",
+                "docs/integrate/imports.md; | lots | {goods.lot.LotImporter.ROWS_MAX} |",
+                "docs/integrate/imports.md; | sites | {organisation.site.SiteImporter.ROWS_MAX} |",
+                "docs/integrate/imports.md; | partners | {governance.tier.PartnerImporter.ROWS_MAX} |",
+                "docs/integrate/imports.md; | packing line | {goods.packing.LineImporter.ROWS_MAX} |",
+                "docs/integrate/imports.md; | part records | {supply.registration.RecordFile.ROWS_MAX} |",
+                "docs/integrate/imports.md; | wasted labels | {goods.printing.WasteImporter.ROWS_MAX} |",
+                "docs/integrate/imports.md; | passports | {passport.format.PassportFile.ROWS_MAX} |",
+                "docs/integrate/imports.md; {table.TableKind.CELLS_MAX} cells"
             })
     void aLimitIsTheConstantOfTheCode(String page, String text) throws Exception {
         Matcher constants = CONSTANT.matcher(text);

@@ -449,6 +449,7 @@ class BesideIT {
         admin.open("products")
                 .upload("file", "catalogue.csv", Wine.next().file())
                 .click("take-file")
+                .click("import-commit")
                 .isRefused("Nothing was recorded, because the network has stalled.")
                 .shown("console-standstill-refused");
         assertThat(admin.page().getByTestId("errors").innerText())
@@ -460,6 +461,7 @@ class BesideIT {
                 .containsPattern("可联系到 4 个验证节点中的 [12] 个，需要 3 个。");
         admin.upload("file", "catalogue.csv", Wine.next().file())
                 .click("take-file")
+                .click("import-commit")
                 .isRefused("网络停滞，未写入任何内容。");
         admin.page().navigate(site.url() + "/console/products.xhtml?lang=en");
     }

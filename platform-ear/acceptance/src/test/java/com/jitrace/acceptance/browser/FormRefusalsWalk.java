@@ -46,8 +46,8 @@ final class FormRefusalsWalk {
     private void describeProducts() {
         Desk brand = office.brandAt("products")
                 .upload("file", "bad.csv", "gtin,name\n9506000134384,Clos du Vent\n123,Brut\n")
-                .click("check-file");
-        assertThat(brand.page().getByTestId("import-summary")).containsText("The file has 2 problems");
+                .click("take-file");
+        assertThat(brand.page().getByTestId("import-summary")).containsText("Faults: 2.");
         office.brandAt("product")
                 .fill("product-gtin", "06929876500015")
                 .fill("product-name", "Of another brand")

@@ -94,9 +94,11 @@ record InputsWalk(FreshBrand site, OrganisationClient brand, Desk desk, List<Str
                         new FilePayload("sales.csv", "text/csv", file.getBytes(Charset.forName("windows-1252"))))
                 .click("import-check");
         assertThat(desk.page().getByTestId("import-reading").innerText())
-                .contains("Gießen, Hesse", "not used: Preis", "Europe/Berlin", "Row 6 is a total");
+                .contains("not used: Preis", "Europe/Berlin", "Row 6 is a total");
+        assertThat(desk.page().getByTestId("import-changes").innerText()).contains("Gießen, Hesse");
         assertThat(desk.page().getByTestId("bad-row").innerText()).isEqualTo("5");
-        desk.fill("mend-value", "Bayern").click("mend").click("import-commit");
+        desk.page().locator("[name^=cell-5-]").fill("Bayern");
+        desk.click("mend").click("import-commit");
         assertThat(desk.page().getByTestId("import-receipt").innerText()).contains("2 items");
     }
 
@@ -115,8 +117,8 @@ record InputsWalk(FreshBrand site, OrganisationClient brand, Desk desk, List<Str
                 .click("mend")
                 .chooseLabel("column-2", "Not used")
                 .click("import-commit")
-                .click("import-commit")
-                .isTold("1 product is on its way");
+                .click("import-commit");
+        assertThat(desk.page().getByTestId("import-receipt").innerText()).contains("1 product is on its way");
         assertThat(Makers.row(brand.get("/api/v1/products"), "name", "Spätlese").toString())
                 .contains(site.gtin(5))
                 .doesNotContain("intern");

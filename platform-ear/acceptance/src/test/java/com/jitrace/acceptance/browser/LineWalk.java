@@ -41,12 +41,12 @@ record LineWalk(FreshBrand site, List<String[]> labels) {
         assertThat(packer.click("undo").page().getByTestId("prompt")).hasText("Scan item 1 of 2");
         packer.click("finish").isTold("Packing is finished");
         go(packer, "pack");
-        String file = "code,case\n" + code(8) + ",";
-        packer.upload("file", "line.csv", file + CASE).click("take-file").isRefused("Row 2");
-        packer.upload("file", "line.csv", file + "395060000000000221")
+        packer.upload("file", "line.csv", "code,case\n" + code(8) + "," + CASE)
                 .click("take-file")
-                .isTold("Items: 1, cases: 1");
-        assertThat(page.getByTestId("job-state").first()).hasAttribute("data-state", "done");
+                .fill("cell-2-1", "395060000000000221")
+                .click("mend")
+                .click("import-commit");
+        assertThat(page.getByTestId("import-receipt")).containsText("Items packed: 1");
     }
 
     void aTapOutlivesReloadPlaceAndLanguageButItsLinkWorksOnce(Desk office) {

@@ -59,7 +59,7 @@ record OpenedThings(SharedSite site) {
                 List.of("/console/search.xhtml?q=an", "/console/confirm.xhtml", "/console/restore.xhtml"));
         if (List.of("brand-admin", "brand-user", "distributor").contains(role)) {
             String rows = "code,region\n" + code(site.item("OPEN")) + ",Nowhere\nno code,DE-HH\n";
-            addresses.add("/console/import.xhtml?id="
+            addresses.add("/console/file.xhtml?id="
                     + as(role).post("/api/v1/imports?act=sell", "text/csv", rows)
                             .get("id")
                             .getAsString());
@@ -67,10 +67,10 @@ record OpenedThings(SharedSite site) {
         if (List.of("brand-admin", "brand-user").contains(role)) {
             desk.open("products")
                     .upload("file", "wines.csv", "EAN,name,Price\n123,Brut,9.90\n")
-                    .click("check-file");
+                    .click("take-file");
             addresses.add(desk.page().url().substring(site.url().length()));
         } else if (role.equals("supplier")) {
-            addresses.add("/console/partrecords.xhtml?id="
+            addresses.add("/console/file.xhtml?id="
                     + as(role).post(
                                     "/api/v1/partrecords/imports",
                                     "text/csv",

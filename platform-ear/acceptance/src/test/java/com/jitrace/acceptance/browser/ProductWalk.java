@@ -37,7 +37,10 @@ final class ProductWalk {
                             "gtin,name,wine.kind,wine.alcohol,wine.volume\n" + site.gtin(4)
                                     + ",Clos du Vent,red,13.5,750\n")
                     .click("take-file")
-                    .isTold("1 product is on its way");
+                    .click("import-commit")
+                    .page()
+                    .getByText("1 product is on its way")
+                    .waitFor();
             describe(office.brandAt("product"));
             String item = Makers.released(site, office.program, office.productId(NUMBER), 1)
                     .getFirst()[3];

@@ -50,8 +50,8 @@ final class ShaftSupplyWalk {
         desk.upload("file", Workbook.of("shafts.xlsx", Makers.file(shafts, 1, SHAFTS)))
                 .click("records-check")
                 .fill("fgoods-region", "FR-ARA")
-                .click("records-commit");
-        assertThat(desk.page().getByTestId("records-receipt")).isVisible();
+                .click("import-commit");
+        assertThat(desk.page().getByTestId("import-receipt")).isVisible();
         supplier.settle();
         go(desk, "supplies")
                 .choose("ship-batch", batch)

@@ -31,7 +31,9 @@ final class TradeWalk {
         Desk brand = office.brandAt("sites")
                 .upload("file", "shops.csv", "门店,省份,经销商\n春熙路店,DE-HH," + site.partnerName())
                 .click("take-file")
-                .isTold("Sites added: 1");
+                .click("import-commit");
+        assertThat(brand.page().getByTestId("import-receipt")).containsText("Sites added or changed: 1");
+        brand.click("import-back");
         assertThat(brand.page().getByTestId("tab-assemble")).hasCount(0);
         String item = office.heldBy(partner, 3).link(0);
         try (Desk shop = Desk.signIn(site, partner.user("distributor"), Team.PASSWORD)) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.table.FileField;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
@@ -66,5 +67,11 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
     /** The same, after the field's label. */
     public Translated fault(Problem problem) {
         return Translated.by(language -> label(language.locale()) + ": " + advice(problem, language.locale()));
+    }
+
+    /** Only the name is a header for it, because labels such as "Kind" occur in several packs and in other programs' exports. */
+    public FileField asColumn() {
+        return FileField.of(
+                name(), Translated.by(language -> label(language.locale())), List.of(FileField.spelled(name())));
     }
 }

@@ -44,6 +44,9 @@ final class CityNames {
 
     /** The largest first. A town's former or foreign name does not count against a city of five times its size that usually has this name. */
     List<Integer> find(String typed) {
+        if (folded(typed).isEmpty()) {
+            return List.of();
+        }
         long key = key(folded(typed));
         int largest = cities(usual, key).map(city -> inhabitants[city]).max().orElse(0);
         return IntStream.concat(

@@ -23,8 +23,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             lost_record restore_review rm_own_key
             case_entry case_photo case_question case_question_item case_report label_design print_order
             approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
-            delivery_report despatch despatch_entry discrepancy document item_check media_file movement_import opening outbox part_allotment
-            part_draw part_hold part_import part_number part_order part_record part_seal part_specification partner
+            delivery_report despatch despatch_entry discrepancy document item_check media_file file_import opening outbox part_allotment
+            part_draw part_hold part_number part_order part_record part_seal part_specification partner
             partner_addressee problem_report product product_draft product_version production_lot quality_claim
             quality_notice quality_notice_item quality_notice_step quality_notice_telling recall_answer receiving_gate
             receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event

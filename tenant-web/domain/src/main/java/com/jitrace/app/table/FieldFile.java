@@ -1,89 +1,188 @@
 package com.jitrace.app.table;
 
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * A plain list whose columns are found by their headers. It is taken whole or not at all.
- *
- * @param notes how it was read, with the columns that are not used
- */
-public record FieldFile(List<FieldRow> rows, List<Sentence> notes) {
-    public static final int BYTES_MAX = 2 * 1024 * 1024;
-    private static final int COLUMNS_MAX = 50;
+/** A table whose columns are matched to fields. */
+public final class FieldFile {
+    public static final FieldFile EMPTY =
+            new FieldFile(new Table(List.of(), List.of(), List.of(), List.of()), List.of(), ColumnChoices.NONE);
 
-    /**
-     * @param line as a spreadsheet shows it
-     * @param cells by field; those without a column are left out
-     */
-    public record FieldRow(int line, Map<String, String> cells) {
+    /** @param line as a spreadsheet shows it */
+    public record FieldRow(FieldFile file, int line, List<String> cells) {
+        /** "" if the field has no column. */
         public String text(String field) {
-            return cells.getOrDefault(field, "");
+            return Table.cell(cells, file.column(field));
+        }
+
+        /** By field. Empty cells are left out, because they change nothing. */
+        public Map<String, String> values() {
+            Map<String, String> values = new LinkedHashMap<>();
+            file.columns.forEach((field, column) -> values.put(field, Table.cell(cells, column)));
+            values.values().removeIf(String::isEmpty);
+            return values;
+        }
+
+        /** Cells of a row of another length than the header may have shifted. */
+        public boolean isWhole() {
+            return cells.size() == file.table.header().size();
+        }
+
+        public FieldFault fault(String field, String key, Object... arguments) {
+            return FieldFault.of(field, key, arguments).inLine(line).withValue(text(field));
         }
     }
 
-    /** @param headers for each field, the pattern of its folded headers */
-    public static FieldFile read(byte[] bytes, int rowsMax, Map<String, String> headers, List<String> required)
-            throws UnreadableTable {
-        return read(bytes, BYTES_MAX, rowsMax, headers, required);
-    }
+    private final Table table;
+    private final List<FileField> fields;
+    private final Set<Integer> leftOut;
+    private final Set<Integer> repeated = new HashSet<>();
+    private final Map<String, Integer> columns = new LinkedHashMap<>();
+    private final List<FieldFault> faults = new ArrayList<>();
 
-    /** The same for a larger file, which needs one of the {@link TableSlots}. */
-    public static FieldFile read(
-            byte[] bytes, int bytesMax, int rowsMax, Map<String, String> headers, List<String> required)
-            throws UnreadableTable {
-        Table table = new TableKind(
-                        bytesMax,
-                        rowsMax,
-                        COLUMNS_MAX,
-                        header -> field(headers, header).isPresent(),
-                        cell -> false)
-                .read(bytes);
-        Map<String, Integer> columns = new HashMap<>();
-        for (int column = 0; column < table.header().size(); column++) {
-            Optional<String> field = field(headers, table.header().get(column));
-            Integer other = field.isPresent() ? columns.put(field.get(), column) : null;
-            if (other != null) {
-                throw new UnreadableTable("table.column-twice", table.name(other), table.name(column));
+    /** @param fields an earlier one gets a column that two could have */
+    public FieldFile(Table table, List<FileField> fields, ColumnChoices choices) {
+        this.table = table;
+        this.fields = List.copyOf(fields);
+        this.leftOut = choices.leftOut();
+        fields.forEach(field -> Optional.ofNullable(choices.columns().get(field.id()))
+                .filter(column -> column >= 0)
+                .ifPresent(column -> columns.put(field.id(), column)));
+        for (FileField field : fields) {
+            if (!choices.columns().containsKey(field.id())) {
+                find(field).ifPresent(column -> columns.put(field.id(), column));
+            }
+            if (has(field.id())) {
+                findBrokenCell(field);
+            } else if (field.isRequired()) {
+                faults.add(FieldFault.of(field.id(), "import.column-missing", field.id()));
             }
         }
-        for (String field : required) {
-            if (!columns.containsKey(field)) {
-                throw new UnreadableTable("import.column-missing", field);
-            }
-        }
-        if (table.rows().isEmpty()) {
-            throw new UnreadableTable("table.empty");
-        }
-        table.refuseErrors(columns::containsValue);
-        return new FieldFile(rows(table, columns), table.notes(columns::containsValue));
     }
 
-    private static List<FieldRow> rows(Table table, Map<String, Integer> columns) throws UnreadableTable {
-        List<FieldRow> rows = new ArrayList<>();
-        for (List<String> cells : table.rows()) {
-            int line = table.line(rows.size() + 1);
-            if (cells.size() != table.header().size()) {
-                throw new UnreadableTable("list.cells", line);
+    private Optional<Integer> find(FileField field) {
+        Predicate<String> typical = field.typicalCell().orElse(cell -> !cell.isEmpty());
+        for (Predicate<String> header : field.headers()) {
+            List<Integer> filled = undecided(header)
+                    .filter(column -> table.cells(column).anyMatch(typical))
+                    .toList();
+            if (filled.size() > 1 && field.typicalCell().isEmpty()) {
+                repeated.addAll(filled.subList(1, filled.size()));
+                faults.add(
+                        FieldFault.of("", "table.column-twice", table.name(filled.get(0)), table.name(filled.get(1))));
             }
-            rows.add(new FieldRow(
-                    line,
-                    columns.entrySet().stream()
-                            .collect(Collectors.toMap(Map.Entry::getKey, column -> cells.get(column.getValue())))));
+            if (!filled.isEmpty()) {
+                return Optional.of(filled.getFirst());
+            }
         }
-        return rows;
+        return field.headers().stream().flatMap(this::undecided).findFirst();
     }
 
-    private static Optional<String> field(Map<String, String> headers, String header) {
-        String folded = Spelling.fold(header);
-        return headers.keySet().stream()
-                .filter(field -> folded.matches(field + "|" + headers.get(field)))
-                .findFirst();
+    private void findBrokenCell(FileField field) {
+        rows().filter(row -> field.brokenCell().test(row.text(field.id())))
+                .findFirst()
+                .ifPresent(row -> faults.add(FieldFault.of(
+                        "",
+                        row.text(field.id()).equals(Table.NOT_COMPUTED) ? "table.not-computed" : "table.error-cell",
+                        row.line(),
+                        header(field.id()),
+                        row.text(field.id()))));
+    }
+
+    /** The columns with such a header that are neither used nor left out on purpose. */
+    public Stream<Integer> undecided(Predicate<String> header) {
+        return IntStream.range(0, table.header().size())
+                .filter(column -> !columns.containsValue(column)
+                        && !leftOut.contains(column)
+                        && header.test(table.header().get(column)))
+                .boxed();
+    }
+
+    public Table table() {
+        return table;
+    }
+
+    public List<FileField> fields() {
+        return fields;
+    }
+
+    /** By field, counted from 0. */
+    public Map<String, Integer> columns() {
+        return Collections.unmodifiableMap(columns);
+    }
+
+    /** Why its rows cannot be read. */
+    public List<FieldFault> faults() {
+        return List.copyOf(faults);
+    }
+
+    /** Whether the column is a fault because an earlier one means the same. */
+    public boolean isRepeated(int column) {
+        return repeated.contains(column);
+    }
+
+    public boolean has(String field) {
+        return columns.containsKey(field);
+    }
+
+    /** -1 if the field has none. */
+    public int column(String field) {
+        return columns.getOrDefault(field, -1);
+    }
+
+    /** The column in which a fault can be corrected, or -1. A fault names its field without the unit. */
+    public int columnOf(FieldFault fault) {
+        Pattern withUnit = Pattern.compile("(?iu)" + Pattern.quote(fault.field()) + "( ?[\\[(（].*)?");
+        return has(fault.field())
+                ? column(fault.field())
+                : columns.keySet().stream()
+                        .filter(withUnit.asMatchPredicate())
+                        .findFirst()
+                        .map(this::column)
+                        .orElse(-1);
+    }
+
+    /** As the file writes it, or "". */
+    public String header(String field) {
+        return Table.cell(table.header(), column(field));
+    }
+
+    /** "" if the column is not used. */
+    public String fieldOf(int column) {
+        return columns.keySet().stream()
+                .filter(field -> column(field) == column)
+                .findFirst()
+                .orElse("");
+    }
+
+    public Stream<FieldRow> rows() {
+        return IntStream.rangeClosed(1, table.rows().size()).mapToObj(this::row);
+    }
+
+    /** The first below the header is 1. */
+    public FieldRow row(int number) {
+        return new FieldRow(this, table.line(number), table.rows().get(number - 1));
+    }
+
+    /** The field's cell in a line; "" if there is none. */
+    public String cell(int line, String field) {
+        int number = table.row(line);
+        return number == 0 ? "" : row(number).text(field);
+    }
+
+    /** How it was read, with the columns that are not used. */
+    public List<Sentence> notes() {
+        return table.notes(columns::containsValue);
     }
 }

@@ -5,6 +5,7 @@ import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Collects the rows of a sheet that have a value, and finds the table among them. */
@@ -18,11 +19,14 @@ final class Grid {
     private static final Set<String> TOTALS =
             Set.of("total", "totals", "grandtotal", "sum", "summe", "gesamt", "gesamtergebnis", "totale", "合计", "总计");
 
+    private static final Pattern TERMINAL_COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+
     private final TableKind kind;
     private final boolean placed;
     private final List<List<String>> rows = new ArrayList<>();
     private final List<Integer> lines = new ArrayList<>();
     private final List<Sentence> notes = new ArrayList<>();
+    private int widest;
 
     /** @param placed whether cells know their column; in a text, a row of another length may have shifted */
     Grid(TableKind kind, boolean placed) {
@@ -40,8 +44,23 @@ final class Grid {
         if (rows.size() > kind.rowsMax() + HEAD_ROWS_MAX || line > LINE_MAX) {
             throw new UnreadableTable("table.too-many-rows", kind.rowsMax());
         }
-        rows.add(cells.stream().limit(kind.columnsMax()).map(Grid::tidy).toList());
+        widest = Math.clamp(cells.size(), widest, kind.columnsMax());
+        if ((long) widest * rows.size() > TableKind.CELLS_MAX) {
+            throw new UnreadableTable("table.too-many-rows", TableKind.CELLS_MAX / widest);
+        }
+        rows.add(sharingTexts(
+                cells.stream().limit(kind.columnsMax()).map(Grid::tidy).toList(), rows));
         lines.add(Math.max(line, lines.isEmpty() ? 1 : lines.getLast() + 1));
+    }
+
+    /** Lots, places and cases repeat from row to row, and then take memory only once. */
+    static List<String> sharingTexts(List<String> cells, List<List<String>> above) {
+        String[] shared = cells.toArray(String[]::new);
+        for (int column = 0; column < shared.length && !above.isEmpty(); column++) {
+            String same = Table.cell(above.getLast(), column);
+            shared[column] = same.equals(shared[column]) ? same : shared[column];
+        }
+        return List.of(shared);
     }
 
     int size() {
@@ -53,7 +72,10 @@ final class Grid {
     }
 
     /** Without blanks around it, and without the formula with which exports protect leading zeros. */
-    private static String tidy(String cell) {
+    private static String tidy(String written) {
+        String cell = written.indexOf('\u001B') < 0
+                ? written
+                : TERMINAL_COLOUR.matcher(written).replaceAll("");
         int from = 0;
         int to = cell.length();
         while (from < to && isBlank(cell.charAt(from))) {
@@ -148,7 +170,7 @@ final class Grid {
         return size;
     }
 
-    private static List<String> sized(List<String> row, int width) {
+    static List<String> sized(List<String> row, int width) {
         return row.size() == width
                 ? row
                 : IntStream.range(0, width)

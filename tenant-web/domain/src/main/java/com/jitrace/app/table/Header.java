@@ -130,6 +130,7 @@ public enum Header implements Predicate<String> {
     PLACES("places|regions?|territory", "(授权)?区域|地区", "(vertriebs)?gebiete?", "territoire", "territorio"),
     DAYS("days", "天数", "tage", "jours", "dias"),
     ADMITS("admits|mayadmit", "可发展下级", "darfaufnehmen", "peutadmettre", "puedeadmitir"),
+    STEP("(business)?step", "步骤", "schritt", "etape", "paso"),
     CERTIFICATE("certificate", "证书", "zertifikat", "certificat", "certificado");
 
     /** Like "(optional)", "(YYYY-MM-DD)" or the GS1 identifier "(17)". Other words in brackets may change the meaning. */

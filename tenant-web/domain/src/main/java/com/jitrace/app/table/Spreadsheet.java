@@ -64,8 +64,8 @@ public final class Spreadsheet {
     /** The first of the sheets that look most like a table of this kind. */
     static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
         SheetLayouts layouts = new SheetLayouts();
-        try (ReadableWorkbook workbook =
-                BoundedWorkbook.open(bytes, (kind.rowsMax() + 1) * kind.columnsMax(), layouts)) {
+        try (ReadableWorkbook workbook = BoundedWorkbook.open(
+                bytes, Math.min(TableKind.CELLS_MAX, (kind.rowsMax() + 1) * kind.columnsMax()), layouts)) {
             return new Spreadsheet(workbook, layouts, kind).best();
         } catch (IOException | XMLStreamException | RuntimeException e) {
             // the library reports a damaged file by unchecked exceptions of many kinds

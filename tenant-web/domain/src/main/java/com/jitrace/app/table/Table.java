@@ -4,9 +4,9 @@ import com.jitrace.app.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,13 +24,15 @@ import org.apache.commons.csv.CSVRecord;
  */
 public record Table(List<String> header, List<List<String>> rows, List<Integer> lines, List<Sentence> notes) {
     /** Stands for a formula that no program has computed. */
-    static final String NOT_COMPUTED = "#FORMULA?";
+    public static final String NOT_COMPUTED = "#FORMULA?";
 
     /** Marks a note in the stored text; no cell has this character. */
     private static final String NOTE = "\u0001";
 
     private static final Pattern ERROR =
             Pattern.compile("#(N/A|NV|(DIV/0|VALUE|WERT|REF|BEZUG|NUM|ZAHL|NULL|SPILL|CALC)!|NAME\\?)");
+
+    private static final Pattern SHORTENED = Pattern.compile("[0-9]([.,][0-9]+)?E\\+[0-9]+");
 
     public Table {
         header = List.copyOf(header);
@@ -49,8 +51,17 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
         return column >= 0 && column < row.size() ? row.get(column) : "";
     }
 
+    /** The reverse of {@link #line}; 0 if no row is in this line. */
+    public int row(int line) {
+        return Math.max(0, Collections.binarySearch(lines, line) + 1);
+    }
+
+    public Stream<String> cells(int column) {
+        return rows.stream().map(row -> cell(row, column));
+    }
+
     public boolean hasValues(int column) {
-        return rows.stream().anyMatch(row -> !cell(row, column).isEmpty());
+        return cells(column).anyMatch(cell -> !cell.isEmpty());
     }
 
     /** The header of a column, or its number if it has none. */
@@ -70,32 +81,15 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                         .toList();
     }
 
+    /** Whether a spreadsheet has written a long number like 4.5E+11, and so has lost its last digits. */
+    public static boolean isShortened(String cell) {
+        return SHORTENED.matcher(cell).matches();
+    }
+
     /** Whether a cell has the error of a formula, or a formula without a result. */
     public static boolean isError(String cell) {
         return cell.startsWith("#")
                 && (cell.equals(NOT_COMPUTED) || ERROR.matcher(cell).matches());
-    }
-
-    /** Refuses the errors of formulas in the used columns, which would else pass as texts. */
-    public void refuseErrors(IntPredicate used) throws UnreadableTable {
-        refuse(used, Table::isError);
-    }
-
-    /** Refuses formulas without a result in the used columns. */
-    public void refuseNotComputed(IntPredicate used) throws UnreadableTable {
-        refuse(used, NOT_COMPUTED::equals);
-    }
-
-    private void refuse(IntPredicate used, Predicate<String> wrong) throws UnreadableTable {
-        for (int row = 1; row <= rows.size(); row++) {
-            for (int column = 0; column < header.size(); column++) {
-                String cell = cell(rows.get(row - 1), column);
-                if (wrong.test(cell) && used.test(column)) {
-                    String key = cell.equals(NOT_COMPUTED) ? "table.not-computed" : "table.error-cell";
-                    throw new UnreadableTable(key, line(row), name(column), cell);
-                }
-            }
-        }
     }
 
     /** The same table with one more note. */
@@ -105,6 +99,10 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                 rows,
                 lines,
                 Stream.concat(notes.stream(), Stream.of(note)).toList());
+    }
+
+    public Table withHeader(List<String> changed) {
+        return new Table(changed, rows, lines, notes);
     }
 
     public Table withRows(List<List<String>> changed) {
@@ -142,7 +140,7 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                     notes.add(new Sentence(cells.get(1), cells.subList(2, cells.size())));
                 } else if (!text.startsWith("\n", (int) line.getCharacterPosition())
                         && !text.startsWith("\r", (int) line.getCharacterPosition())) {
-                    rows.add(cells);
+                    rows.add(Grid.sharingTexts(cells, rows));
                     lines.add((int) line.getRecordNumber());
                 }
             }

@@ -1,5 +1,6 @@
 package com.jitrace.app.table;
 
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -10,7 +11,23 @@ import java.util.function.Predicate;
  */
 public record TableKind(
         int bytesMax, int rowsMax, int columnsMax, Predicate<String> isColumn, Predicate<String> isKey) {
+    /** No kind of file may be larger. */
+    public static final int BYTES_MAX = 10 << 20;
+    /** Rows times columns; it bounds the memory of a table. */
+    static final int CELLS_MAX = 2_500_000;
+
     private static final int MEGABYTE = 1 << 20;
+    private static final int OTHER_COLUMNS_MAX = 50;
+
+    /** A plain list with these fields. */
+    public static TableKind of(int rowsMax, List<FileField> fields) {
+        return new TableKind(
+                BYTES_MAX,
+                rowsMax,
+                fields.size() + OTHER_COLUMNS_MAX,
+                header -> fields.stream().anyMatch(field -> field.isCalled(header)),
+                cell -> false);
+    }
 
     /** Reads CSV, tab-separated text or a workbook (XLSX), whatever the file is called. Large files need one of the {@link TableSlots}. */
     public Table read(byte[] bytes) throws UnreadableTable {

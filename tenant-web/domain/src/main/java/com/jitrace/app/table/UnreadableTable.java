@@ -1,21 +1,21 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
-import java.util.Arrays;
-
-/** A file is no table, or exceeds a limit. */
+/** A file is no table, exceeds a limit, or cannot be imported with these options. */
 public final class UnreadableTable extends Exception {
     private static final long serialVersionUID = 1L;
-
-    private final transient Sentence why;
+    private final transient FieldFault fault;
 
     public UnreadableTable(String key, Object... arguments) {
-        super(key + " " + Arrays.toString(arguments));
-        why = Sentence.of(key, arguments);
+        this(FieldFault.of("", key, arguments));
+    }
+
+    public UnreadableTable(FieldFault fault) {
+        super(fault.code() + " " + fault.why().arguments());
+        this.fault = fault;
     }
 
     /** The cause, and what to do. */
-    public Sentence why() {
-        return why;
+    public FieldFault fault() {
+        return fault;
     }
 }

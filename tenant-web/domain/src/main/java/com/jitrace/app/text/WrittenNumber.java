@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,6 +56,15 @@ public final class WrittenNumber {
                         .map(number ->
                                 number.scaleByPowerOfTen(prefix.getValue() - POWERS.getOrDefault(wanted.group(1), 0))))
                 .toList();
+    }
+
+    /** A number of things, below a thousand million. It has no decimals, so "1,000" and "1.000" are a thousand. */
+    public static Optional<Integer> count(String typed) {
+        return meanings(typed, "").reversed().stream()
+                .map(number -> number.stripTrailingZeros().toPlainString())
+                .filter(digits -> digits.matches("[0-9]{1,9}"))
+                .findFirst()
+                .map(Integer::valueOf);
     }
 
     private static String withoutUnit(String text, String unit) {

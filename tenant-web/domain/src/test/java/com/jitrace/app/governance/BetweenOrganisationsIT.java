@@ -12,9 +12,11 @@ import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -53,8 +55,11 @@ class BetweenOrganisationsIT {
         ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
         byte[] file = ("code,region,to\n" + WINE.code(0) + ",DE-HH," + unseen + "\n").getBytes(StandardCharsets.UTF_8);
         assertThat(WINE.asShop(() -> importing.commit(
-                        ((ImportingMovements.DryRun) importing.read("ship", file, ZoneOffset.UTC)).id(), false)))
-                .isEqualTo(new ImportingMovements.NotTaken(CODE));
+                        ((ImportOutcome.Preview) importing.read("ship", file, ZoneOffset.UTC))
+                                .file()
+                                .id(),
+                        false)))
+                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "movements.faults")));
         TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
     }
 

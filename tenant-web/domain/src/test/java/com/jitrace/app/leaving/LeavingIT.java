@@ -116,7 +116,7 @@ class LeavingIT {
         String derived = "epcis_(counter|term|entry|capture|fault|pending|step|submission|subscription)|"
                 + "rm_.*|code_tree|picture_small|receiving_gate_count|security_head|media_space";
         String passing =
-                ".*history.*|flyway.*|event_.*|domain_event|job|catalogue_import|notice|last_place|packing_(station|file)|code_quota|outbox_lease|pack_cursor|route_file|sent_proposal";
+                ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|packing_(station|file)|code_quota|outbox_lease|pack_cursor|route_file|sent_proposal";
         assertThat(tables)
                 .filteredOn(table -> !ExportedTables.NAMES.contains(table))
                 .allMatch(table -> table.matches(String.join("|", secrets, asFiles, derived, passing)));

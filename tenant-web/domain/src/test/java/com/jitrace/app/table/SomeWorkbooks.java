@@ -4,8 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -41,5 +44,13 @@ public final class SomeWorkbooks {
             throw new UncheckedIOException("memory takes everything", e);
         }
         return file.toByteArray();
+    }
+
+    /** The code and arguments of each fault that the table has if this column is used. */
+    static String faultsIn(Table table, int column) {
+        return new FieldFile(table, List.of(FileField.of("name")), new ColumnChoices(Map.of("name", column), Set.of()))
+                .faults().stream()
+                        .map(fault -> fault.code() + " " + fault.why().arguments())
+                        .collect(Collectors.joining());
     }
 }

@@ -57,10 +57,8 @@ class SpreadsheetTest {
                 "<c><f>1+1</f><v>0</v></c>")) {
             Table table = KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", COMPUTE));
 
-            table.refuseErrors(column -> column == 0);
-            assertThatThrownBy(() -> table.refuseErrors(column -> true))
-                    .as(cell)
-                    .hasMessageStartingWith("table.not-computed [2, lot");
+            assertThat(SomeWorkbooks.faultsIn(table, 0)).isEmpty();
+            assertThat(SomeWorkbooks.faultsIn(table, 1)).as(cell).contains("table.not-computed [2, lot");
         }
     }
 

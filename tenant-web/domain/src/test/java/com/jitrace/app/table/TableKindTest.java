@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,9 +129,9 @@ class TableKindTest {
 
     @Test
     void theErrorOfAFormulaIsNoValue() {
-        assertThatThrownBy(() ->
-                        KIND.read(workbook("", "<c t='e'><v>#N/A</v></c>")).refuseErrors(column -> true))
-                .hasMessage("table.error-cell [7, name, #N/A]");
+        assertThat(SomeWorkbooks.faultsIn(
+                        Assertions.assertDoesNotThrow(() -> KIND.read(workbook("", "<c t='e'><v>#N/A</v></c>"))), 1))
+                .isEqualTo("table.error-cell [7, name, #N/A]");
     }
 
     @Test
@@ -149,7 +150,7 @@ class TableKindTest {
                 Table table = KIND.read(file);
                 assertThat(Table.parse(table.text())).isEqualTo(table);
             } catch (UnreadableTable e) {
-                assertThat(e.why().in(Texts.in(Language.ENGLISH)))
+                assertThat(e.fault().in(Texts.in(Language.ENGLISH)))
                         .doesNotStartWith("table.")
                         .doesNotContain("{");
             }

@@ -25,7 +25,6 @@ class GlossaryTest {
     private static final Set<String> EXEMPT = Set.of(
             "evidence.photos-how",
             "link.start",
-            "movements.field.code",
             "movements.how",
             "passports.no-json",
             "pharma.national-number",

@@ -4,16 +4,20 @@ import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.suspension.Suspension;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,22 +38,17 @@ public class DescribingProducts {
      *
      * @param outboxId row in the brand's outbox; 0 when nothing was new
      * @param products how many are new or changed
-     * @param notes how a file was read
      */
-    public record Described(long outboxId, int products, List<Sentence> notes) implements Import {
-        Described(long outboxId, int products) {
-            this(outboxId, products, List.of());
-        }
-    }
+    public record Described(long outboxId, int products) implements Import {}
 
     /** Nothing was stored; every problem is listed. */
-    public record Faulty(List<RowProblem> problems) implements Import {
+    public record Faulty(List<FieldFault> problems) implements Import {
         public Faulty {
             problems = List.copyOf(problems);
         }
     }
 
-    private static final Faulty SUSPENDED = new Faulty(List.of(RowProblem.of(0, "gtin", "", Suspension.REFUSAL)));
+    private static final Faulty SUSPENDED = new Faulty(List.of(FieldFault.of("gtin", Suspension.REFUSAL)));
 
     private final UnitOfWork unitOfWork;
     private final Versions versions;
@@ -71,11 +70,6 @@ public class DescribingProducts {
         this.checks = checks;
     }
 
-    /** Checks a catalogue; writes nothing. */
-    CatalogueFile.Content check(Table table) {
-        return checks.read(table);
-    }
-
     /** The published data of the signed-in brand's product with this GTIN. */
     public Optional<ProductData> published(String gtin) {
         return Gtin.read(gtin)
@@ -83,37 +77,38 @@ public class DescribingProducts {
                         session -> Versions.product(session, read).map(Product::sheet)));
     }
 
-    /** Imports a catalogue whose encoding is known. */
+    /** Stores a catalogue that comes with the product, such as the demo's. Uploaded ones go through {@link CatalogueImporter}. */
     public Import take(String csv) {
-        return take(csv.getBytes(StandardCharsets.UTF_8));
+        Table table = Table.parse(csv);
+        FileCheck check = FileCheck.of(
+                new FieldFile(table, CatalogueFile.fields(table, List.of()), ColumnChoices.NONE), ImportOptions.NONE);
+        List<CatalogueFile.Row> rows = checks.rows(check);
+        return switch (check.isGood() ? store(rows, ImportRun.DIRECT) : new ListOutcome.NotStored(check.faults())) {
+            case ListOutcome.Stored stored ->
+                new Described(stored.submissions().stream().findFirst().orElse(0L), stored.changed());
+            case ListOutcome.NotStored not -> new Faulty(not.faults());
+        };
     }
 
-    /** Imports a catalogue file. */
-    public Import take(byte[] file) {
-        return take(checks.read(file));
-    }
-
-    Import take(CatalogueFile.Content content) {
-        if (!content.problems().isEmpty()) {
-            return new Faulty(content.problems());
-        }
+    ListOutcome store(List<CatalogueFile.Row> rows, ImportRun run) {
         SignedIn who = unitOfWork.user();
-        OrganisationId brand = who.organisation();
-        String party = organisations.brandParty(brand);
-        return unitOfWork.inDatabaseOf(brand, session -> {
-            if (addsWhileSuspended(session, content.rows().stream().map(CatalogueFile.Row::gtin))) {
-                return SUSPENDED;
+        String party = organisations.brandParty(who.organisation());
+        return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
+            if (addsWhileSuspended(session, rows.stream().map(CatalogueFile.Row::gtin))) {
+                return new ListOutcome.NotStored(SUSPENDED.problems());
             }
             List<Versions.Change> changes = new ArrayList<>();
-            for (CatalogueFile.Row row : content.rows()) {
+            for (CatalogueFile.Row row : rows) {
                 ProductData sheet = Versions.product(session, row.gtin())
-                        .map(known -> row.sheet().withTheRestOf(known.sheet(), row.columns()))
+                        .map(known -> row.sheet().withTheRestOf(known.sheet()))
                         .orElse(row.sheet());
                 versions.next(session, row.gtin(), sheet).ifPresent(changes::add);
             }
-            Described sent = send(session, who, party, changes);
-            return new Described(sent.outboxId(), sent.products(), content.notes());
-        });
+            return changes.isEmpty()
+                    ? ListOutcome.Stored.NOTHING
+                    : new ListOutcome.Stored(
+                            List.of(), 0, changes.size(), List.of(versions.send(session, who, party, changes)));
+        }));
     }
 
     /** Stores one product's data: a new product, or a new version of the product with this GTIN. */
@@ -149,17 +144,17 @@ public class DescribingProducts {
     }
 
     private Import checked(ProductForm draft, Map<String, Translation> translations, SheetUse use) {
-        List<RowProblem> problems = checks.problems(draft, translations);
+        List<FieldFault> problems = checks.problems(draft, translations);
         if (!problems.isEmpty()) {
             return new Faulty(problems);
         }
         return unitOfWork.inOwnDatabase(session -> {
             if (!checks.hasPictures(session, draft)) {
-                return new Faulty(List.of(RowProblem.of(0, "pictures", "", "product.unknown-picture")));
+                return new Faulty(List.of(FieldFault.of("pictures", "product.unknown-picture")));
             }
             Map<String, ProductForm.Held> held = held(session, draft);
             if (held.size() < draft.media().size()) {
-                return new Faulty(List.of(RowProblem.of(0, "media", "", "product.unknown-file")));
+                return new Faulty(List.of(FieldFault.of("media", "product.unknown-file")));
             }
             Gtin gtin = Gtin.read(draft.gtin()).orElseThrow();
             if (addsWhileSuspended(session, Stream.of(gtin))) {

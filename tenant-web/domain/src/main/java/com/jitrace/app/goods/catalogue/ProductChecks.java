@@ -1,17 +1,18 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.media.Pictures;
-import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Checks the signed-in brand's product data: by the platform's rules, the packs' rules and the brand's GS1 prefixes. */
@@ -20,35 +21,26 @@ class ProductChecks {
     private final ProductFields fields;
     private final Organisations organisations;
     private final Pictures pictures;
-    private final CurrentUser user;
+    private final UnitOfWork unitOfWork;
 
     @Inject
-    ProductChecks(ProductFields fields, Organisations organisations, Pictures pictures, CurrentUser user) {
+    ProductChecks(ProductFields fields, Organisations organisations, Pictures pictures, UnitOfWork unitOfWork) {
         this.fields = fields;
         this.organisations = organisations;
         this.pictures = pictures;
-        this.user = user;
+        this.unitOfWork = unitOfWork;
     }
 
-    CatalogueFile.Content read(Table table) {
-        ProductFields.Checker packs = fields.checker();
-        return ownOnly(CatalogueFile.read(table, packs::problems, packs::canonical));
-    }
-
-    CatalogueFile.Content read(byte[] file) {
-        ProductFields.Checker packs = fields.checker();
-        return ownOnly(TableSlots.SLOTS.work(() -> CatalogueFile.read(file, packs::problems, packs::canonical)));
-    }
-
-    List<RowProblem> problems(ProductForm draft, Map<String, Translation> translations) {
-        List<RowProblem> problems =
+    List<FieldFault> problems(ProductForm draft, Map<String, Translation> translations) {
+        List<FieldFault> problems =
                 new ArrayList<>(draft.problems(attributes -> fields.problems(Gtin.read(draft.gtin()), attributes)));
         translations.forEach((language, words) -> {
             if (!words.fitsTheLimits()) {
-                problems.add(RowProblem.of(0, "translations", language, "product.translation-length"));
+                problems.add(FieldFault.of("translations", "product.translation-length")
+                        .withValue(language));
             }
         });
-        Gtin.read(draft.gtin()).flatMap(gtin -> foreign(0, gtin)).ifPresent(problems::add);
+        Gtin.read(draft.gtin()).flatMap(gtin -> foreign(gtin, prefixes())).ifPresent(problems::add);
         return problems;
     }
 
@@ -57,20 +49,34 @@ class ProductChecks {
         return pictures.has(session, draft.pictures());
     }
 
-    private CatalogueFile.Content ownOnly(CatalogueFile.Content content) {
-        List<RowProblem> problems = new ArrayList<>(content.problems());
-        content.rows().forEach(row -> foreign(row.number(), row.gtin()).ifPresent(problems::add));
-        return new CatalogueFile.Content(content.rows(), problems, content.notes());
+    /** The rows of a catalogue that have no fault. */
+    List<CatalogueFile.Row> rows(FileCheck check) {
+        List<String> gtins = check.file()
+                .rows()
+                .flatMap(row -> Gtin.read(row.text("gtin")).stream())
+                .map(Gtin::value)
+                .toList();
+        Map<String, Product> known = unitOfWork.inOwnDatabase(session -> session
+                .createQuery("from Product p where p.gtin in :gtins", Product.class)
+                .setParameter("gtins", gtins)
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Product::gtin, product -> product)));
+        return new CatalogueFile(check, known, fields.checker(), prefixes()).rows();
+    }
+
+    private String prefixes() {
+        return organisations
+                .find(unitOfWork.user().organisation())
+                .map(Organisation::prefixes)
+                .orElse("");
     }
 
     /** The operators have verified the GS1 prefixes of each brand. A GTIN outside them belongs to another company. */
-    private Optional<RowProblem> foreign(int row, Gtin gtin) {
-        String prefixes = organisations
-                .find(user.required().organisation())
-                .map(Organisation::prefixes)
-                .orElse("");
+    static Optional<FieldFault> foreign(Gtin gtin, String prefixes) {
         return gtin.isUnder(prefixes)
                 ? Optional.empty()
-                : Optional.of(RowProblem.of(row, "gtin", gtin.value(), "import.foreign-gtin", prefixes));
+                : Optional.of(
+                        FieldFault.of("gtin", "import.foreign-gtin", prefixes).withValue(gtin.value()));
     }
 }

@@ -5,7 +5,6 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -161,19 +160,15 @@ public record ProductData(
         return new ProductData(name, description, attributes, List.of(), List.of(), List.of());
     }
 
-    /**
-     * This version, read from a catalogue file, with everything of another one for which the file has no column.
-     *
-     * @param columns those of the file that have a value
-     */
-    ProductData withTheRestOf(ProductData other, Set<String> columns) {
+    /** These data from a file, with all that the file leaves empty or cannot say taken from the stored ones. */
+    ProductData withTheRestOf(ProductData other) {
         Map<String, String> all = new TreeMap<>(other.attributes);
-        all.keySet().removeAll(columns);
+
         all.putAll(attributes);
-        boolean described = columns.contains("description");
+
         return new ProductData(
                 name,
-                described ? description : other.description,
+                description.isEmpty() ? other.description : description,
                 all,
                 other.pictures,
                 other.signs,

@@ -11,7 +11,9 @@ import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackLabels;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.spi.Problem;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,26 +70,13 @@ public class ProductFields {
         return labels.of(own(), values, language);
     }
 
-    /** The pack's own sentence about a problem in one of its columns; empty when the column belongs to no pack. */
-    public Optional<String> advice(RowProblem row, Locale language) {
-        BrandPacks own = own();
-        Problem problem = new Problem(row.column(), row.code(), row.arguments());
-        return own.field(row.column())
-                .map(field -> field.advice(problem, language))
-                .or(() -> own.productFields().stream()
-                        .map(FieldSet::pack)
-                        .filter(pack -> pack.owns(row.column()))
-                        .findFirst()
-                        .map(pack -> pack.texts(language).problem(problem)));
-    }
-
     /** Checks many rows with the fields as they are now. */
     Checker checker() {
         return new Checker(own());
     }
 
     /** Values that the product has already stay without a check when their field is off or gone. */
-    List<Problem> problems(Optional<Gtin> gtin, Map<String, String> attributes) {
+    List<FieldFault> problems(Optional<Gtin> gtin, Map<String, String> attributes) {
         Checker checker = checker();
         Map<String, String> checked = new HashMap<>(attributes);
         if (gtin.isPresent() && !checker.fields.keySet().containsAll(attributes.keySet())) {
@@ -120,7 +109,7 @@ public class ProductFields {
         }
 
         /** A pack without any given value is skipped. */
-        List<Problem> problems(Map<String, String> attributes) {
+        List<FieldFault> problems(Map<String, String> attributes) {
             return Stream.concat(
                             new TreeMap<>(attributes)
                                     .entrySet().stream()
@@ -134,7 +123,34 @@ public class ProductFields {
                             sets.stream()
                                     .filter(set -> set.hasAny(attributes))
                                     .flatMap(set -> calls.checkProduct(set, attributes).stream()))
+                    .map(problem -> FieldFault.worded(
+                                    problem.attributeId(), problem.code(), texts -> advice(problem, texts))
+                            .withValue(attributes.getOrDefault(problem.attributeId(), "")))
                     .toList();
+        }
+
+        private String advice(Problem problem, Texts texts) {
+            Locale language = texts.language().locale();
+            return Optional.ofNullable(fields.get(problem.attributeId()))
+                    .map(field -> field.advice(problem, language))
+                    .or(() -> sets.stream()
+                            .map(FieldSet::pack)
+                            .filter(pack -> pack.owns(problem.attributeId()))
+                            .findFirst()
+                            .map(pack -> pack.texts(language).problem(problem)))
+                    .orElseGet(() -> texts.say(
+                            texts.has(problem.code()) ? problem.code() : "import.unknown-column",
+                            problem.arguments().toArray()));
+        }
+
+        /** The problems of a file's values, together with those that the product keeps in the same packs. */
+        List<FieldFault> problemsOver(Map<String, String> stored, Map<String, String> given) {
+            Map<String, String> all = new HashMap<>(stored);
+            all.keySet()
+                    .removeIf(name -> !fields.containsKey(name)
+                            || sets.stream().noneMatch(set -> set.pack().owns(name) && set.hasAny(given)));
+            all.putAll(given);
+            return problems(all);
         }
 
         private Problem unknown(String name) {

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.spi.Problem;
+import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,8 +68,8 @@ public record ProductForm(
     }
 
     /** Its faults, field by field. */
-    List<RowProblem> problems(Function<Map<String, String>, List<Problem>> packs) {
-        List<RowProblem> problems = new ArrayList<>();
+    List<FieldFault> problems(Function<Map<String, String>, List<FieldFault>> packs) {
+        List<FieldFault> problems = new ArrayList<>();
         if (Gtin.read(gtin).isEmpty()) {
             problems.add(problem("gtin", gtin, "import.not-a-gtin"));
         }
@@ -98,14 +98,12 @@ public record ProductForm(
                 .forEach(vendor -> problems.add(problem("vendors", vendor.name(), "product.vendor-fault")));
         problems.addAll(linkProblems());
         problems.addAll(mediaProblems());
-        packs.apply(attributes)
-                .forEach(p -> problems.add(new RowProblem(
-                        0, p.attributeId(), attributes.getOrDefault(p.attributeId(), ""), p.code(), p.arguments())));
+        problems.addAll(packs.apply(attributes));
         return problems;
     }
 
-    private List<RowProblem> linkProblems() {
-        List<RowProblem> problems = new ArrayList<>();
+    private List<FieldFault> linkProblems() {
+        List<FieldFault> problems = new ArrayList<>();
         if (links.size() > ProductData.LINKS_MAX) {
             problems.add(problem("links", "", "product.too-many-links", ProductData.LINKS_MAX));
         }
@@ -115,8 +113,8 @@ public record ProductForm(
         return problems;
     }
 
-    private List<RowProblem> mediaProblems() {
-        List<RowProblem> problems = new ArrayList<>();
+    private List<FieldFault> mediaProblems() {
+        List<FieldFault> problems = new ArrayList<>();
         if (media.size() > ProductData.MEDIA_MAX) {
             problems.add(problem("media", "", "product.too-many-files", ProductData.MEDIA_MAX));
         }
@@ -133,8 +131,8 @@ public record ProductForm(
         return problems;
     }
 
-    private static RowProblem problem(String field, String value, String code, int... limit) {
-        return RowProblem.of(0, field, value, code, limit.length == 0 ? new String[0] : new String[] {"" + limit[0]});
+    private static FieldFault problem(String field, String value, String code, Object... limit) {
+        return FieldFault.of(field, code, limit).withValue(value);
     }
 
     private static List<ProductData.Vendor> read(Vendor vendor) {

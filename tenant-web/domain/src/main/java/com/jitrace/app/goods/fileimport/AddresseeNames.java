@@ -4,7 +4,11 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Spelling;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,43 +16,76 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the partners to which an organisation can ship by their names. */
+/** Finds the partners to which an organisation can ship, by their names or GLNs. */
 @ApplicationScoped
 class AddresseeNames {
+    private final Databases databases;
+    private final Organisations organisations;
     private final Partners partners;
     private final SelectionResolver resolver;
 
     @Inject
-    AddresseeNames(Partners partners, SelectionResolver resolver) {
+    AddresseeNames(Databases databases, Organisations organisations, Partners partners, SelectionResolver resolver) {
+        this.databases = databases;
+        this.organisations = organisations;
         this.partners = partners;
         this.resolver = resolver;
     }
 
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
     ImportCheck.PartnerTable of(OrganisationId self) {
-        Map<OrganisationId, Map<String, List<String>>> byBrand = new HashMap<>();
+        Map<OrganisationId, Map<String, Set<String>>> byBrand = new HashMap<>();
         return (goods, name) -> brand(self, goods)
                 .map(brand -> byBrand.computeIfAbsent(brand, one -> parties(self, one))
-                        .getOrDefault(Spelling.fold(name), List.of()))
+                        .get(Spelling.fold(name)))
                 .filter(parties -> parties.size() == 1)
-                .map(List::getFirst);
+                .map(parties -> parties.iterator().next());
+    }
+
+    /** Gives their names by party, and the id of any other party. */
+    UnaryOperator<String> names(OrganisationId self) {
+        Map<String, String> names = new HashMap<>();
+        return party -> {
+            if (names.isEmpty()) {
+                organisations
+                        .parties(self)
+                        .forEach(own -> partners.receivers(self, own.tenant())
+                                .forEach(one -> names.put(one.party(), one.name())));
+            }
+            return names.computeIfAbsent(party, unknown -> unknown);
+        };
     }
 
     private Optional<OrganisationId> brand(OrganisationId self, Selection.Found goods) {
         return goods.items().stream()
                 .findFirst()
                 .map(IssuedItem::brand)
-                .or(() -> resolver.resolve(self, goods).shares().stream()
+                .or(() -> resolver
+                        .resolve(self, new Selection.OfUnit(goods.units().getFirst()))
+                        .shares()
+                        .stream()
                         .findFirst()
                         .map(share -> share.party().tenant()));
     }
 
-    private Map<String, List<String>> parties(OrganisationId self, OrganisationId brand) {
-        return partners.receivers(self, brand).stream()
+    /** Only sites that the brand has listed count, because a partner could give its own shop a rival's GLN. */
+    private Map<String, Set<String>> parties(OrganisationId self, OrganisationId brand) {
+        List<Partners.Addressee> receivers = partners.receivers(self, brand);
+        Sql listed = Sql.of(
+                "closed = 0 AND copied = 0 AND gln <> '' AND party IN (?)",
+                receivers.stream().map(Partners.Addressee::party).toList());
+        return Stream.concat(
+                        receivers.stream().map(one -> Map.entry(Spelling.fold(one.name()), one.party())),
+                        databases
+                                .read(brand, session -> new SiteRows(session).where(listed, Integer.MAX_VALUE))
+                                .stream()
+                                .map(site -> Map.entry(site.gln(), site.party())))
                 .collect(Collectors.groupingBy(
-                        one -> Spelling.fold(one.name()),
-                        Collectors.mapping(Partners.Addressee::party, Collectors.toList())));
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())));
     }
 }

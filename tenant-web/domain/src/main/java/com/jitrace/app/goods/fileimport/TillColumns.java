@@ -1,92 +1,82 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.table.Table;
+import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
 import com.jitrace.app.text.Spelling;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The columns by which the export of a till tells sales from refunds; -1 for those that a file lacks.
+ * The columns by which the export of a till tells sales from refunds.
  *
- * @param sales whether the file is one of sales, and not of returns
+ * @param signed whether the file has negative quantities; in a file of returns the positive ones are then sales
  */
-record TillColumns(ImportFile file, boolean sales, int kind, int quantity, int amount) {
-    private static final int NUMBER_CHARACTERS_MAX = 40;
-    private static final Pattern KIND =
-            Pattern.compile("(transaction|receipt|document)?type|(beleg|vorgangs)?(art|typ)|(交易|单据)?类型");
-    private static final Pattern QUANTITY =
-            Pattern.compile("(net)?(qty|quantity)|menge|anzahl|quantite|cantidad|quantita|(销售)?数量");
-    private static final Pattern AMOUNT = Pattern.compile("amount|total|betrag|montant|importe|importo|(销售|实收)?金额");
-    private static final Pattern REFUND =
-            Pattern.compile("refund(ed)?|return(ed)?|void(ed)?|retoure?|ruckgabe|storno|devolucion|reso|(销售)?退[货款]");
-    private static final Pattern SALE = Pattern.compile("sale|sold|verkauf|vente|venta|vendita|销售");
+record TillColumns(TableAct act, boolean signed) {
+    private static final String TYPE = "type";
+    private static final String QUANTITY = "quantity";
+    private static final String AMOUNT = "amount";
+    static final List<FileField> FIELDS = Stream.of(
+                    FileField.of(TYPE, Header.TRANSACTION_TYPE, Header.TYPE),
+                    FileField.of(QUANTITY, Header.QUANTITY),
+                    FileField.of(AMOUNT, Header.AMOUNT))
+            .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
+            .toList();
 
+    private static final int NUMBER_CHARACTERS_MAX = 40;
+    private static final Pattern REFUND =
+            Pattern.compile("refund(ed)?|return(ed)?|void(ed)?|retoure?|ruckgabe|storno|devolucion|reso|(销售|已)?退[货款]");
+    private static final Pattern SALE = Pattern.compile("sale|sold|verkauf|vente|venta|vendita|销售");
     /** Accountants write a negative number in brackets, or with the sign behind it. */
     private static final Pattern NEGATIVE = Pattern.compile("[^0-9]*[-(].*[1-9].*|.*[1-9].*-");
 
     private static final Pattern ZERO = Pattern.compile("0+([.,]0+)?");
 
-    static TillColumns of(ImportFile file, String act) {
-        boolean sales = act.equals("sell");
-        return sales || act.equals("return")
-                ? new TillColumns(
-                        file, sales, column(file, KIND), column(file, QUANTITY), sales ? column(file, AMOUNT) : -1)
-                : new TillColumns(file, false, -1, -1, -1);
+    static TillColumns of(FieldFile file, TableAct act) {
+        return new TillColumns(act, file.rows().anyMatch(row -> isNegative(row.text(QUANTITY))));
     }
 
-    private static int column(ImportFile file, Pattern names) {
-        return IntStream.range(0, file.header().size())
-                .filter(column -> !file.columns().containsValue(column)
-                        && names.matcher(Spelling.fold(file.header().get(column)))
-                                .matches())
-                .findFirst()
-                .orElse(-1);
+    /** Present if the row is not what the file records. */
+    Optional<FieldFault> fault(FieldRow row) {
+        return switch (act) {
+            case SELL -> refundIn(row).map(field -> MovementProblem.NO_SALE.in(row, field));
+            case RETURN -> saleIn(row).map(field -> MovementProblem.NO_RETURN.in(row, field));
+            default -> Optional.empty();
+        };
     }
 
-    List<Integer> columns() {
-        return List.of(kind, quantity, amount);
-    }
-
-    /** Tells which rows are not what the file records. In a file of returns that has negative quantities, the positive ones are sales. */
-    BiFunction<Integer, List<String>, Optional<RowFault>> check() {
-        boolean signed = file.rows().stream().anyMatch(row -> isNegative(row, quantity));
-        return (number, row) -> (sales ? refundIn(row) : saleIn(row, signed))
-                .map(column -> new RowFault(
-                        number,
-                        file.header().get(column),
-                        row.get(column),
-                        sales ? RowFault.Kind.NO_SALE : RowFault.Kind.NO_RETURN,
-                        ""));
-    }
-
-    private Optional<Integer> refundIn(List<String> row) {
-        if (says(row, REFUND)) {
-            return Optional.of(kind);
-        } else if (isNegative(row, quantity)
-                || ZERO.matcher(Table.cell(row, quantity)).matches()) {
-            return Optional.of(quantity);
+    private static Optional<String> refundIn(FieldRow row) {
+        if (says(row.text(TYPE), REFUND)) {
+            return Optional.of(TYPE);
+        } else if (says(row.text(MovementColumns.STATUS), REFUND)) {
+            return Optional.of(MovementColumns.STATUS);
+        } else if (isNegative(row.text(QUANTITY))
+                || ZERO.matcher(row.text(QUANTITY)).matches()) {
+            return Optional.of(QUANTITY);
         }
-        return isNegative(row, amount) ? Optional.of(amount) : Optional.empty();
+        return isNegative(row.text(AMOUNT)) ? Optional.of(AMOUNT) : Optional.empty();
     }
 
-    private Optional<Integer> saleIn(List<String> row, boolean signed) {
-        if (says(row, SALE)) {
-            return Optional.of(kind);
+    private Optional<String> saleIn(FieldRow row) {
+        if (says(row.text(TYPE), SALE)) {
+            return Optional.of(TYPE);
         }
-        boolean positive = !Table.cell(row, quantity).isEmpty() && !isNegative(row, quantity);
-        return signed && positive && !says(row, REFUND) ? Optional.of(quantity) : Optional.empty();
+        boolean positive = !row.text(QUANTITY).isEmpty() && !isNegative(row.text(QUANTITY));
+        return signed && positive && !says(row.text(TYPE), REFUND) ? Optional.of(QUANTITY) : Optional.empty();
     }
 
-    private boolean says(List<String> row, Pattern words) {
-        return words.matcher(Spelling.fold(Table.cell(row, kind))).matches();
+    private static boolean says(String cell, Pattern words) {
+        return !cell.isEmpty() && words.matcher(Spelling.fold(cell)).matches();
     }
 
-    private static boolean isNegative(List<String> row, int column) {
-        String cell = Table.cell(row, column);
-        return cell.length() <= NUMBER_CHARACTERS_MAX
+    private static boolean isNegative(String cell) {
+        return !cell.isEmpty()
+                && cell.length() <= NUMBER_CHARACTERS_MAX
                 && NEGATIVE.matcher(Spelling.plain(cell)).matches();
     }
 }

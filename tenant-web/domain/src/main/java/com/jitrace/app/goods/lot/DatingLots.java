@@ -5,16 +5,14 @@ import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,9 +43,10 @@ public class DatingLots {
             long unsold,
             Map<String, String> attributes) {}
 
-    private record Typed(int line, LotForm form) {}
+    record Typed(int line, LotForm form) {}
 
-    private record Checked(
+    record Checked(
+            int line,
             String product,
             String label,
             Optional<ProductionLot> known,
@@ -117,47 +116,44 @@ public class DatingLots {
     }
 
     public ListOutcome save(LotForm form) {
-        return store(List.of(new Typed(0, form)), List.of());
+        return store(List.of(new Typed(0, form)), ImportRun.DIRECT);
     }
 
-    /** Stores each row of a file, or none. */
-    public ListOutcome take(byte[] bytes) {
-        try {
-            FieldFile file = FieldFile.read(bytes, ROWS_MAX, LotForm.headers(fields()), List.of("gtin", "lot"));
-            return store(
-                    file.rows().stream()
-                            .map(row -> new Typed(row.line(), LotForm.of(row)))
-                            .toList(),
-                    file.notes());
-        } catch (UnreadableTable e) {
-            return ListOutcome.NotStored.of(e);
-        }
-    }
-
-    private ListOutcome store(List<Typed> rows, List<Sentence> notes) {
+    /** Stores each row, or none. */
+    ListOutcome store(List<Typed> rows, ImportRun run) {
         List<FieldSet> fields = fields();
         String brand = organisations.brandParty(unitOfWork.user().organisation());
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
             List<FieldFault> faults = new ArrayList<>();
-            Map<String, Integer> lines = new HashMap<>();
-            List<Checked> all = new ArrayList<>();
-            for (Typed row : rows) {
-                check(session, row.form(), fields, fault -> faults.add(fault.inLine(row.line())))
-                        .ifPresent(one -> {
-                            all.add(one);
-                            Optional.ofNullable(lines.putIfAbsent(
-                                            one.product()
-                                                    + Lots.tidy(one.label()).toLowerCase(Locale.ROOT),
-                                            row.line()))
-                                    .ifPresent(first -> faults.add(FieldFault.of("lot", "list.twice", first)
-                                            .inLine(row.line())));
-                        });
-            }
-            return faults.isEmpty() ? write(session, brand, all, notes) : new ListOutcome.NotStored(faults);
-        });
+            List<Checked> all = checkAll(session, rows, fields, faults::add);
+            return faults.isEmpty() ? write(session, brand, all) : new ListOutcome.NotStored(faults);
+        }));
     }
 
-    private Optional<Checked> check(Session session, LotForm form, List<FieldSet> fields, Consumer<FieldFault> faults) {
+    List<Checked> preview(List<Typed> rows, Consumer<FieldFault> faults) {
+        List<FieldSet> fields = fields();
+        return unitOfWork.readDatabaseOf(
+                unitOfWork.user().organisation(), session -> checkAll(session, rows, fields, faults));
+    }
+
+    private List<Checked> checkAll(
+            Session session, List<Typed> rows, List<FieldSet> fields, Consumer<FieldFault> faults) {
+        Map<String, Integer> lines = new HashMap<>();
+        List<Checked> all = new ArrayList<>();
+        for (Typed row : rows) {
+            Consumer<FieldFault> ofRow = fault -> faults.accept(fault.inLine(row.line()));
+            check(session, row, fields, ofRow).ifPresent(one -> {
+                all.add(one);
+                Optional.ofNullable(lines.putIfAbsent(
+                                one.product() + Lots.tidy(one.label()).toLowerCase(Locale.ROOT), row.line()))
+                        .ifPresent(first -> ofRow.accept(FieldFault.of("lot", "list.twice", first)));
+            });
+        }
+        return all;
+    }
+
+    private Optional<Checked> check(Session session, Typed row, List<FieldSet> fields, Consumer<FieldFault> faults) {
+        LotForm form = row.form();
         String named = Gtin.read(form.product()).map(Gtin::value).orElse(Sql.ascii(form.product()));
         List<String> products = Sql.of("SELECT id FROM product WHERE gtin = ? OR id = ?", named, named)
                 .texts(session);
@@ -165,11 +161,16 @@ public class DatingLots {
             faults.accept(
                     products.isEmpty()
                             ? FieldFault.of("product", "lots.product-bad", form.product())
-                            : FieldFault.of("lot", "capture.lot-form"));
+                            : FieldFault.of("lot", form.lot().isBlank() ? "lots.lot-missing" : "capture.lot-form")
+                                    .withCode("capture.lot-form"));
             return Optional.empty();
         }
         Optional<ProductionLot> known = lots.find(session, products.getFirst(), form.lot());
+        if (known.isEmpty() && row.line() > 0) {
+            Lots.damagedBySpreadsheet(session, products.getFirst(), form.lot()).ifPresent(faults);
+        }
         return Optional.of(new Checked(
+                row.line(),
                 products.getFirst(),
                 form.lot(),
                 known,
@@ -177,7 +178,7 @@ public class DatingLots {
                 form.attributesOver(known.map(ProductionLot::attributes).orElse(Map.of()), fields, faults)));
     }
 
-    private ListOutcome write(Session session, String brand, List<Checked> all, List<Sentence> notes) {
+    private ListOutcome write(Session session, String brand, List<Checked> all) {
         int changed = (int) all.stream()
                 .filter(one -> one.known()
                         .filter(lot -> !lot.days().equals(one.days())
@@ -197,6 +198,6 @@ public class DatingLots {
         if (!openings.isEmpty()) {
             outbox.add(session, unitOfWork.user().organisation(), brand, "lot", unitOfWork.user(), openings);
         }
-        return new ListOutcome.Stored(ids, openings.size(), changed, notes);
+        return new ListOutcome.Stored(ids, openings.size(), changed, List.of());
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.lot;
 
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,6 +28,11 @@ public record LotDays(Optional<LocalDate> made, Optional<LocalDate> expires, Opt
     /** These days, and the other's where one is missing. */
     public LotDays or(LotDays other) {
         return new LotDays(made.or(other::made), expires.or(other::expires), bestBefore.or(other::bestBefore));
+    }
+
+    /** By the fields of a {@link LotForm}; "" for a missing day. */
+    Map<String, String> texts() {
+        return Map.of(LotForm.MADE, text(made), LotForm.EXPIRES, text(expires), LotForm.BEST_BEFORE, text(bestBefore));
     }
 
     public boolean isExpiredOn(LocalDate day) {

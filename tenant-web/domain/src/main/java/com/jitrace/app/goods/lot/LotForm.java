@@ -3,7 +3,6 @@ package com.jitrace.app.goods.lot;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.WrittenDay;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,32 +27,6 @@ public record LotForm(String product, String lot, Map<String, String> values) {
     public static final String MADE = "made";
     public static final String EXPIRES = "expires";
     public static final String BEST_BEFORE = "bestbefore";
-
-    private static final Map<String, String> HEADERS = Map.of(
-            "gtin",
-            "(gtin|ean)(8|12|13|14)|ean|upc|barcode|(商品)?条形?码",
-            "lot",
-            "(lot|batch)(no|number)|batch|charge|los|(生产)?批号|批次号?",
-            MADE,
-            "madeon|produced|production(date)?|manufactur(ed|ingdate)|mfg(date)?|herstelldatum|生产日期",
-            EXPIRES,
-            "expireson|exp(iry|iration)?(date)?|useby|verfallsdatum|有效期至?|失效日期|到期日",
-            BEST_BEFORE,
-            "bestbeforedate|bestby|bbd|mhd|保质期至|最佳食用日期");
-
-    static LotForm of(FieldFile.FieldRow row) {
-        Map<String, String> values = new HashMap<>(row.cells());
-        values.keySet().removeAll(Set.of("gtin", "lot"));
-        return new LotForm(row.text("gtin"), row.text("lot"), values);
-    }
-
-    /** The columns of a file, with those of these fields. */
-    static Map<String, String> headers(List<FieldSet> sets) {
-        Map<String, String> headers = new HashMap<>(HEADERS);
-        sets.forEach(set ->
-                set.fields().forEach(field -> headers.put(field.name(), Pattern.quote(Spelling.fold(field.name())))));
-        return headers;
-    }
 
     /** The lot's attributes with those of this form. A pack's required ones are asked for as soon as the lot has any of its values. */
     Map<String, String> attributesOver(Map<String, String> known, List<FieldSet> sets, Consumer<FieldFault> faults) {

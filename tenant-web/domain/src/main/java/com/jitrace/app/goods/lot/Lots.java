@@ -3,6 +3,8 @@ package com.jitrace.app.goods.lot;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -117,6 +119,26 @@ public class Lots {
                 .filter(lot -> tidy(lot.getValue()).equalsIgnoreCase(tidy(label)))
                 .map(lot -> session.find(ProductionLot.class, lot.getKey()))
                 .toList();
+    }
+
+    /** Why a file's label that names no lot of the product should not open one. */
+    public static Optional<FieldFault> damagedBySpreadsheet(Session session, String product, String typed) {
+        String label = tidy(typed);
+        if (Table.isShortened(label)) {
+            return Optional.of(FieldFault.of("lot", "lots.shortened", label));
+        }
+        return !label.matches("[0-9]+")
+                ? Optional.empty()
+                : Sql.of(
+                                "SELECT label FROM production_lot WHERE product_id = ? AND label LIKE ?",
+                                product,
+                                "0%" + label)
+                        .texts(session)
+                        .stream()
+                        .filter(known -> known.matches("0+" + label))
+                        .findFirst()
+                        .map(known -> FieldFault.of("lot", "lots.zeros-lost", label, known)
+                                .withSuggestion(known));
     }
 
     /** The label as it is stored. */

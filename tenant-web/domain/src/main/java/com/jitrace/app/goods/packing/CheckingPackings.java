@@ -2,11 +2,13 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
@@ -26,7 +28,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +41,8 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class CheckingPackings {
 
-    /** @param lists to be recorded in this order, if there is no fault */
-    record Plan(List<CheckedSteps> lists, List<LineFault> faults) {}
+    /** @param refusals by the line of their goods; the steps can be recorded if there is none */
+    record Plan(CheckedSteps steps, Map<Integer, Refusal> refusals) {}
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
@@ -79,73 +80,57 @@ class CheckingPackings {
                 .keySet();
     }
 
-    /** Items into new cases, and these onto new or known pallets. Each case must be whole among the items. */
-    Plan ofItems(List<PackedItem> items, Optional<PlaceInput> where) {
-        Map<Code, IssuedItem> own =
-                ownItems(items.stream().map(PackedItem::code).toList());
+    /**
+     * Items into new cases, and these onto new or known pallets. Each case must be whole among the items.
+     *
+     * @param own from {@link #ownItems}
+     */
+    Plan ofItems(List<PackedItem> items, Map<Code, IssuedItem> own, Optional<PlaceInput> where) {
         Map<Integer, Refusal> refusals = new TreeMap<>();
-        List<Step> releases = new ArrayList<>();
-        List<Step> packings = new ArrayList<>();
-        Set<Sscc> cases = new HashSet<>();
+        Set<String> taken = inUse(items.stream().map(PackedItem::inCase));
         for (PackedItem item : items) {
-            if (!own.containsKey(item.code())) {
+            if (taken.contains(item.inCase().value())) {
+                refusals.put(item.line(), numberInUse(item.inCase()));
+            } else if (!own.containsKey(item.code())) {
                 refusals.put(item.line(), new Refusal(item.code().value(), "line.not-own"));
-                continue;
-            }
-            Selection goods = Selection.Found.of(own.get(item.code()));
-            releases.add(new Step(item.line(), Action.Release.of(item.lot(), LotDays.NONE), goods, where));
-            packings.add(new Step(item.line(), Action.Pack.into(item.inCase().value()), goods, where));
-            if (cases.add(item.inCase()) && item.pallet().isPresent()) {
-                packings.add(onPallet(item.line(), item.inCase(), item.pallet().get(), where));
             }
         }
-        Set<String> taken = inUse(cases.stream());
-        items.stream()
-                .filter(item -> taken.contains(item.inCase().value()))
-                .forEach(item -> refusals.put(item.line(), numberInUse(item.inCase())));
-        packings.removeIf(step -> refusals.containsKey(step.row()));
-        CheckedSteps checked = movements.check(Stream.concat(releases.stream(), Step.innermostFirst(packings).stream())
-                .toList());
-        refusals(checked).forEach(refusals::putIfAbsent);
-        return new Plan(
-                List.of(checked),
-                items.stream()
-                        .flatMap(item -> Stream.ofNullable(refusals.get(item.line()))
-                                .map(refusal -> new LineFault(item.line(), aboutOne(refusal, item.code()))))
-                        .toList());
+        List<PackedItem> open = items.stream()
+                .filter(item -> !refusals.containsKey(item.line()))
+                .toList();
+        CheckedSteps checked = new LineSteps(open, own, where).check(movements::check);
+        Map<Integer, Refusal> ofRules = refusals(checked);
+        open.forEach(item -> Optional.ofNullable(ofRules.get(item.line()))
+                .ifPresent(refusal -> refusals.put(item.line(), aboutOne(refusal, item.code()))));
+        return new Plan(checked, refusals);
     }
 
-    /** Recorded cases onto a pallet; a fault's line is the case's place in the list, from 1. */
+    /** Recorded cases onto a pallet; a case's line is its place in the list, from 1. */
     Plan ofCases(List<Sscc> cases, Sscc pallet, Optional<PlaceInput> where) {
         CheckedSteps packing = movements.check(IntStream.range(0, cases.size())
-                .mapToObj(at -> onPallet(at + 1, cases.get(at), pallet, where))
+                .mapToObj(at -> LineSteps.onPallet(at + 1, cases.get(at), pallet, where))
                 .toList());
-        return new Plan(
-                List.of(packing),
-                packing.refusals().entrySet().stream()
-                        .map(row -> new LineFault(row.getKey(), row.getValue().refusal()))
-                        .toList());
+        return new Plan(packing, new TreeMap<>(refusals(packing)));
     }
 
-    /** Why one item cannot be packed, before its case has a number. */
-    Optional<Refusal> ofItem(IssuedItem item, String lot, Optional<PlaceInput> where) {
+    /** Why one item cannot be packed, before its case has a number. A station releases with its own lot, so the label must not name another. */
+    Optional<Refusal> ofItem(IssuedItem item, LabelText label, String lot, Optional<PlaceInput> where) {
+        List<Refusal> refusals = new ArrayList<>();
+        Action.Release release = LabelledRelease.of(Action.Release.of(lot, LotDays.NONE), label, refusals::add);
         Selection one = Selection.Found.of(item);
         Action anyCase = new Action.Pack(unitOfWork.newId(), Action.Pack.Target.NEW, Optional.empty(), false);
-        return refusals(movements.check(List.of(
-                        new Step(1, Action.Release.of(lot, LotDays.NONE), one, where),
-                        new Step(1, anyCase, one, where))))
-                .values()
-                .stream()
-                .findFirst()
-                .map(refusal -> aboutOne(refusal, item.code()));
+        CheckedSteps checked =
+                movements.check(List.of(new Step(1, release, one, where), new Step(1, anyCase, one, where)));
+        refusals.addAll(refusals(checked).values());
+        if (checked.refused().isEmpty() && lot.isEmpty()) {
+            release.lot()
+                    .ifPresent(printed -> refusals.add(new Refusal("", "line.lot-on-label").withArguments(printed)));
+        }
+        return refusals.stream().findFirst().map(refusal -> aboutOne(refusal, item.code()));
     }
 
     static Refusal numberInUse(Sscc number) {
         return new Refusal(number.value(), "line.number-in-use").withArguments(number.value());
-    }
-
-    private static Step onPallet(int row, Sscc inCase, Sscc pallet, Optional<PlaceInput> where) {
-        return new Step(row, Action.Pack.into(pallet.value()), Selection.Found.ofUnit(inCase.value()), where);
     }
 
     /** An item that is released already is only packed, unless the line names a lot that the record does not have for it. */

@@ -2,80 +2,151 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.lot.DayColumns;
+import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.text.Sentence;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads which item went into which case and pallet, and finds the rows that contradict each other. It looks nothing up. */
 final class LineFile {
-    static final int ROWS_MAX = 50_000;
+    static final String CODE = "code";
+    static final String CASE = "case";
+    static final String PALLET = "pallet";
+    private static final String STATUS = "status";
+    static final List<FileField> FIELDS = Stream.concat(
+                    Stream.of(
+                            FileField.of(CODE, Header.CODE, Header.SERIAL, Header.CHILD, Header.LINK)
+                                    .required(),
+                            FileField.of(CASE, Header.CASE, Header.PARENT, Header.SSCC)
+                                    .required(),
+                            FileField.of(PALLET, Header.PALLET),
+                            FileField.of(ReleaseColumns.LOT, Header.LOT),
+                            FileField.of(STATUS, Header.STATUS, Header.REJECTED)),
+                    DayColumns.FIELDS.stream())
+            .toList();
 
-    private static final Map<String, String> HEADERS = Map.of(
-            "code", "itemcode|serial|serialnumber|bottle|bottlecode|防伪码|瓶码|单品码|序列号",
-            "case", "casecode|casesscc|carton|box|箱码|箱号",
-            "pallet", "palletcode|palletsscc|托盘码|托盘号|托码|垛码",
-            "lot", "lotnumber|批号|生产批号");
-
+    private final FileCheck check;
+    private final ReleaseColumns releases;
+    private final Function<String, RowStatus> statuses;
+    private final Map<String, Optional<Sscc>> numbers = new HashMap<>();
     private final Map<Code, PackedItem> items = new LinkedHashMap<>();
     private final Map<Sscc, PackedItem> firstOfCase = new HashMap<>();
-    private final List<LineFault> faults = new ArrayList<>();
-    private final List<Sentence> notes;
+    /** In a list of parents and children, the rows that put a case on a pallet. */
+    private final Map<Sscc, FieldRow> rowsOfCases = new HashMap<>();
 
-    LineFile(byte[] bytes) throws UnreadableTable {
-        FieldFile file = FieldFile.read(bytes, PackingByFile.BYTES_MAX, ROWS_MAX, HEADERS, List.of("code", "case"));
-        notes = file.notes();
-        file.rows().forEach(this::read);
-        items.values().stream()
-                .filter(item -> item.pallet().filter(firstOfCase::containsKey).isPresent())
-                .forEach(item -> faults.add(LineFault.of(
-                        item.line(), "line.case-and-pallet", item.outermost().value())));
+    LineFile(FileCheck check) {
+        this.check = check;
+        this.releases = new ReleaseColumns(check);
+        this.statuses = check.file().table().hasValues(check.file().column(STATUS))
+                ? RowStatus.below(check.file().header(STATUS))
+                : cell -> RowStatus.GOOD;
     }
 
     List<PackedItem> items() {
+        check.askAbout(Header.SERIAL, Header.SSCC, Header.LOT, Header.EXPIRES);
+        check.askAboutStatus();
+        boolean pairs =
+                !Header.CASE.test(check.file().header(CASE)) && !check.file().has(PALLET);
+        Map<Boolean, List<FieldRow>> rows = check.wholeRows().stream()
+                .collect(Collectors.partitioningBy(
+                        row -> pairs && Sscc.read(row.text(CODE)).isPresent()));
+        rows.getOrDefault(true, List.of()).forEach(this::readCase);
+        rows.getOrDefault(false, List.of()).stream().filter(this::isGood).forEach(this::readItem);
+        items.values()
+                .forEach(item -> item.pallet()
+                        .filter(firstOfCase::containsKey)
+                        .ifPresent(pallet -> check.fault(FieldFault.of(PALLET, "line.case-and-pallet", pallet.value())
+                                .inLine(item.line()))));
+        rowsOfCases.forEach((number, row) -> {
+            if (!firstOfCase.containsKey(number)) {
+                check.fault(row.fault(CODE, "line.empty-case"));
+            }
+            check.row(
+                    row.line(),
+                    RowEffect.ADD,
+                    () -> RowChange.of(number.value()).with(PALLET, row.text(CASE)));
+        });
+        if (check.count(RowEffect.SKIP) > 0) {
+            check.note(Sentence.of("line.rejected", check.count(RowEffect.SKIP)));
+        }
         return List.copyOf(items.values());
     }
 
-    List<LineFault> faults() {
-        return faults;
+    /** An item may be rejected first and pass later, but not the other way round. */
+    private boolean isGood(FieldRow row) {
+        RowStatus status = statuses.apply(row.text(STATUS));
+        if (status == RowStatus.UNCLEAR) {
+            check.fault(row.fault(STATUS, "table.status-unclear", row.text(STATUS)));
+        } else if (status == RowStatus.BAD) {
+            LabelText.code(row.text(CODE))
+                    .map(items::get)
+                    .ifPresent(packed -> check.fault(row.fault(STATUS, "line.rejected-later", packed.line())));
+            check.row(
+                    row.line(),
+                    RowEffect.SKIP,
+                    () -> RowChange.of(row.text(CODE)).with(STATUS, row.text(STATUS)));
+        }
+        return status == RowStatus.GOOD;
     }
 
-    List<Sentence> notes() {
-        return notes;
+    private Optional<Sscc> number(FieldRow row, String field) {
+        return numbers.computeIfAbsent(row.text(field), Sscc::read);
     }
 
-    private void read(FieldFile.FieldRow row) {
-        Optional<Code> code = LabelText.code(row.text("code"));
-        Optional<Sscc> inCase = Sscc.read(row.text("case"));
-        Optional<Sscc> pallet = Sscc.read(row.text("pallet"));
-        String lot = row.text("lot").strip();
-        if (code.isEmpty()) {
-            faults.add(LineFault.of(row.line(), "capture.mistyped"));
-        } else if (inCase.isEmpty()) {
-            faults.add(LineFault.of(row.line(), "line.case-number"));
-        } else if (pallet.isEmpty() && !row.text("pallet").isBlank()) {
-            faults.add(LineFault.of(row.line(), "line.pallet-number"));
-        } else if (!lot.isEmpty() && (!Lots.isLabel(lot) || lot.lines().count() > 1)) {
-            faults.add(LineFault.of(row.line(), "capture.lot-form"));
-        } else {
-            add(new PackedItem(row.line(), code.get(), inCase.get(), pallet, lot));
+    private void readCase(FieldRow row) {
+        FieldRow same = rowsOfCases.putIfAbsent(number(row, CODE).orElseThrow(), row);
+        if (same != null) {
+            check.fault(row.fault(CODE, "list.twice", same.line()));
+        } else if (number(row, CASE).isEmpty()) {
+            check.fault(row.fault(CASE, "line.pallet-number"));
+        } else if (statuses.apply(row.text(STATUS)) != RowStatus.GOOD) {
+            check.fault(row.fault(STATUS, "line.rejected-case"));
         }
     }
 
-    private void add(PackedItem item) {
+    private void readItem(FieldRow row) {
+        check.progress(items.size());
+        LabelText label = LabelText.of(row.text(CODE));
+        Optional<Code> code = Code.read(label.serial());
+        Optional<Sscc> inCase = number(row, CASE);
+        Optional<Sscc> pallet =
+                number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
+        Action.Release release = releases.read(row, label, check::fault);
+        if (code.isEmpty()) {
+            check.fault(row.fault(CODE, "capture.mistyped"));
+        } else if (inCase.isEmpty()) {
+            check.fault(row.fault(CASE, "line.case-number"));
+        } else if (pallet.isEmpty() && !row.text(PALLET).isEmpty()) {
+            check.fault(row.fault(PALLET, "line.pallet-number"));
+        } else if (!check.hasFault(row.line())) {
+            add(row, new PackedItem(row.line(), code.get(), inCase.get(), pallet, release));
+        }
+    }
+
+    private void add(FieldRow row, PackedItem item) {
         PackedItem same = items.get(item.code());
         PackedItem neighbour = firstOfCase.computeIfAbsent(item.inCase(), number -> item);
         if (same != null) {
-            faults.add(LineFault.of(item.line(), "list.twice", String.valueOf(same.line())));
+            check.fault(row.fault(CODE, "list.twice", same.line()));
         } else if (!neighbour.pallet().equals(item.pallet())) {
-            faults.add(LineFault.of(item.line(), "line.two-pallets", String.valueOf(neighbour.line())));
+            check.fault(row.fault(PALLET, "line.two-pallets", neighbour.line()));
         } else {
             items.put(item.code(), item);
         }

@@ -3,9 +3,11 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Allowed;
@@ -18,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -129,7 +130,7 @@ public class PackingByScans {
                 && own.values().stream().anyMatch(other -> !other.productId().equals(item.productId()))) {
             return refused("line.other-product");
         }
-        return checking.ofItem(item, setup.lot(), setup.where())
+        return checking.ofItem(item, LabelText.of(text), setup.lot(), setup.where())
                 .map(List::of)
                 .orElseGet(() -> advance(station, station.withItems(codes), List.of()));
     }
@@ -141,27 +142,31 @@ public class PackingByScans {
         Station.Setup setup = station.setup();
         boolean isCase = station.awaits() == Station.Awaited.CASE_LABEL;
         List<PackedItem> items = IntStream.range(0, station.items().size())
-                .mapToObj(at -> new PackedItem(at + 1, station.items().get(at), number, Optional.empty(), setup.lot()))
+                .mapToObj(at -> new PackedItem(
+                        at + 1,
+                        station.items().get(at),
+                        number,
+                        Optional.empty(),
+                        Action.Release.of(setup.lot(), LotDays.NONE)))
                 .toList();
         CheckingPackings.Plan plan = isCase
-                ? checking.ofItems(items, setup.where())
+                ? checking.ofItems(items, checking.ownItems(station.items()), setup.where())
                 : checking.ofCases(station.cases(), number, setup.where());
-        if (plan.faults().isEmpty()) {
-            return advance(station, station.labelled(number), plan.lists());
+        if (plan.refusals().isEmpty()) {
+            return advance(station, station.labelled(number), List.of(plan.steps()));
         }
         // goods that have moved since their scan would block the station for good
         Station rest = isCase
-                ? station.withItems(without(station.items(), plan.faults()))
-                : station.withCases(without(station.cases(), plan.faults()));
+                ? station.withItems(without(station.items(), plan.refusals().keySet()))
+                : station.withCases(without(station.cases(), plan.refusals().keySet()));
         List<Refusal> notStored = advance(station, rest, List.of());
         return notStored.isEmpty()
-                ? Stream.concat(plan.faults().stream().map(LineFault::refusal), refused("line.take-out").stream())
+                ? Stream.concat(plan.refusals().values().stream(), refused("line.take-out").stream())
                         .toList()
                 : notStored;
     }
 
-    private static <T> List<T> without(List<T> goods, List<LineFault> faults) {
-        Set<Integer> places = faults.stream().map(LineFault::line).collect(Collectors.toSet());
+    private static <T> List<T> without(List<T> goods, Set<Integer> places) {
         return IntStream.range(0, goods.size())
                 .filter(at -> !places.contains(at + 1))
                 .mapToObj(goods::get)

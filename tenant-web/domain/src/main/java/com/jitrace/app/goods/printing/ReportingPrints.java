@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.printing;
 
+import com.jitrace.app.goods.code.BatchCodes;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -9,7 +10,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -18,11 +18,11 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Takes the report of a print run. Its wasted codes are cancelled only when the brand accepts it, so that no printer can void good labels. */
 @ApplicationScoped
 public class ReportingPrints {
-    private static final int FAULTS_MAX = 20;
 
     private final PrintOrderBook book;
     private final CodeLookup codeLookup;
@@ -45,36 +45,42 @@ public class ReportingPrints {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public PrintOutcome<PrintOrder> report(String id, int printed, List<String> lines) {
+        return book.change(id, (rows, order) -> report(rows, order, printed, lines));
+    }
+
+    private PrintOutcome<PrintOrder> report(PrintOrderRows rows, PrintOrder order, int printed, List<String> lines) {
         List<String> entries = WasteList.entries(lines);
-        return book.change(id, (rows, order) -> {
-            if (!order.takesReport() || (order.withdrawn() && !book.isOwn(order))) {
-                return PrintOutcome.refused("", "print.no-report");
-            }
-            if (entries.size() > WasteList.ENTRIES_MAX) {
-                return PrintOutcome.refused("wasted", "print.too-many-entries", WasteList.ENTRIES_MAX);
-            }
-            WasteList wasted = WasteList.read(
-                    entries,
-                    order,
-                    codeLookup.derive(
-                            rows.session(), order.brand(), rows.session().find(CodeBatch.class, order.ref())));
-            if (!wasted.unknown().isEmpty()) {
-                return new PrintOutcome.Refused<>(wasted.unknown().stream()
-                        .limit(FAULTS_MAX)
-                        .map(entry -> FieldFault.of("wasted", "print.not-of-order", entry))
-                        .toList());
-            }
-            if (printed != order.items().count() - wasted.items().count()) {
-                return PrintOutcome.refused(
-                        "printed",
-                        "print.sum-bad",
-                        printed,
-                        wasted.items().count(),
-                        order.items().count());
-            }
-            rows.update(order.id(), "wasted = ?, report_number = report_number + 1", ItemRanges.text(wasted.items()));
-            return book.publish(rows, order, PrintOrder.PrintState.REPORTED);
-        });
+        if (!takesReport(order)) {
+            return PrintOutcome.refused("", "print.no-report");
+        }
+        if (entries.size() > WasteList.ENTRIES_MAX) {
+            return PrintOutcome.refused("wasted", "print.too-many-entries", WasteList.ENTRIES_MAX);
+        }
+        BatchCodes codes = codesOf(rows, order);
+        WasteList listed = WasteList.read(entries, order, codes);
+        WasteList grouped = WasteList.read(
+                WasteList.entries(
+                        lines.stream().map(WasteList::withoutThousands).toList()),
+                order,
+                codes);
+        // "1,200" is two labels or one, and the number of good labels tells which
+        WasteList wasted = Stream.of(listed, grouped)
+                .filter(one -> one.faults(order, printed).isEmpty())
+                .findFirst()
+                .orElse(listed.unknown().isEmpty() ? listed : grouped);
+        if (!wasted.faults(order, printed).isEmpty()) {
+            return new PrintOutcome.Refused<>(wasted.faults(order, printed));
+        }
+        rows.update(order.id(), "wasted = ?, report_number = report_number + 1", ItemRanges.text(wasted.items()));
+        return book.publish(rows, order, PrintOrder.PrintState.REPORTED);
+    }
+
+    boolean takesReport(PrintOrder order) {
+        return order.takesReport() && (!order.withdrawn() || book.isOwn(order));
+    }
+
+    BatchCodes codesOf(PrintOrderRows rows, PrintOrder order) {
+        return codeLookup.derive(rows.session(), order.brand(), rows.session().find(CodeBatch.class, order.ref()));
     }
 
     /**

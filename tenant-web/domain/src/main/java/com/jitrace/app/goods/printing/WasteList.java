@@ -4,10 +4,12 @@ import com.jitrace.app.goods.code.BatchCodes;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,8 +21,16 @@ import java.util.stream.Stream;
  */
 record WasteList(Pieces items, List<String> unknown) {
     static final int ENTRIES_MAX = 10_000;
+    private static final int FAULTS_MAX = 20;
 
     private static final Pattern ONLY_NUMBERS = Pattern.compile("[0-9 ,;、-]+");
+
+    private static final Pattern THOUSANDS = Pattern.compile("(?<=(?<![0-9])[0-9]{1,3})[,.'’](?=[0-9]{3}(?![0-9]))");
+
+    /** Reads "1,200-1,205" as one range. */
+    static String withoutThousands(String line) {
+        return THOUSANDS.matcher(line).replaceAll("");
+    }
 
     /** A line has one scanned code, or numbers and ranges as labels count them. */
     static List<String> entries(List<String> lines) {
@@ -34,24 +44,44 @@ record WasteList(Pieces items, List<String> unknown) {
     }
 
     static WasteList read(List<String> entries, PrintOrder order, BatchCodes codes) {
-        Run.Span ordered = order.span();
         List<Pieces.Stretch> named = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
-        for (String entry : entries) {
-            ItemNumbers.read(order.ref() + " " + entry)
-                    .or(() -> ItemNumbers.read(entry))
-                    .or(() -> LabelText.code(entry)
-                            .map(codes::index)
-                            .filter(OptionalInt::isPresent)
-                            .map(index -> new ItemNumbers(order.ref(), index.getAsInt(), index.getAsInt())))
-                    .filter(items -> items.ref().equals(order.ref())
-                            && items.first() >= ordered.first()
-                            && items.last() <= ordered.last())
-                    .ifPresentOrElse(
-                            items -> named.add(
-                                    new Pieces.Stretch(items.ref(), new Run.Span(items.first(), items.last()))),
-                            () -> unknown.add(entry));
-        }
+        entries.forEach(entry -> labels(entry, order, codes)
+                .ifPresentOrElse(
+                        items -> named.add(new Pieces.Stretch(items.ref(), new Run.Span(items.first(), items.last()))),
+                        () -> unknown.add(entry)));
         return new WasteList(Pieces.of(named).and(order.items()), unknown);
+    }
+
+    /** Empty unless they belong to the order. */
+    static Optional<ItemNumbers> labels(String entry, PrintOrder order, BatchCodes codes) {
+        Run.Span ordered = order.span();
+        return ItemNumbers.read(order.ref() + " " + entry)
+                .or(() -> ItemNumbers.read(entry))
+                .or(() -> LabelText.code(entry)
+                        .map(codes::index)
+                        .filter(OptionalInt::isPresent)
+                        .map(index -> new ItemNumbers(order.ref(), index.getAsInt(), index.getAsInt())))
+                .filter(items -> items.ref().equals(order.ref())
+                        && items.first() >= ordered.first()
+                        && items.last() <= ordered.last());
+    }
+
+    /** Each label of the order must be either good or wasted. */
+    List<FieldFault> faults(PrintOrder order, int printed) {
+        if (!unknown.isEmpty()) {
+            return unknown.stream()
+                    .limit(FAULTS_MAX)
+                    .map(entry -> FieldFault.of("wasted", "print.not-of-order", entry))
+                    .toList();
+        }
+        return printed == order.items().count() - items.count()
+                ? List.of()
+                : List.of(FieldFault.of(
+                        "printed",
+                        "print.sum-bad",
+                        printed,
+                        items.count(),
+                        order.items().count()));
     }
 }

@@ -9,11 +9,13 @@ import java.util.stream.Stream;
 
 /** The acts that a kind of partner needs for its everyday work, its mistakes and its returns. */
 public enum Preset {
-    DISTRIBUTOR("distributor|wholesaler?|dealer|经销商|代理商|批发商", "correct observe pack receive return sell ship unpack"),
-    SHOP("shop|store|retailer|门店|零售商", "correct observe receive return sell ship unpack"),
+    DISTRIBUTOR(
+            "distributor|wholesaler?|dealer|(gross)?handler|distributeur|grossiste|distribuidor|mayorista|经销商|代理商|批发商",
+            "correct observe pack receive return sell ship unpack"),
+    SHOP("shop|store|retailer|laden|magasin|tienda|门店|零售商", "correct observe receive return sell ship unpack"),
     /** Moves no goods. The authorisation says for how long it gets print orders. */
-    PRINTER("printer|printshop|印刷厂|印刷方", "observe"),
-    SUPPLIER("supplier|供应商", "commission correct observe pack receive ship unpack");
+    PRINTER("printer|printshop|druckerei|imprimeur|imprenta|印刷厂|印刷方", "observe"),
+    SUPPLIER("supplier|lieferant|fournisseur|proveedor|供应商", "commission correct observe pack receive ship unpack");
 
     private final String words;
     private final String acts;
@@ -23,7 +25,7 @@ public enum Preset {
         this.acts = acts;
     }
 
-    /** By a word for it in English or Chinese. */
+    /** By a word for it. */
     public static Optional<Preset> named(String word) {
         return Stream.of(values())
                 .filter(one -> Spelling.fold(word).matches(one.words))

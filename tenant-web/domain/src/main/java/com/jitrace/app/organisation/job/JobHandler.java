@@ -12,6 +12,11 @@ public interface JobHandler {
     /** The kind of its jobs; the key of the text is {@code job.kind.<kind>}. */
     String kind();
 
+    /** For a handler of several kinds. */
+    default boolean handles(String kind) {
+        return kind().equals(kind);
+    }
+
     /**
      * Does the work on a thread of its own, in the name of the user who started the job. Call {@link JobRun#progress} at least once a second. After
      * an exception, users see only a reference to the log.

@@ -17,7 +17,7 @@ public class JobHandlers {
 
     JobHandler of(String kind) {
         return all.stream()
-                .filter(work -> work.kind().equals(kind))
+                .filter(work -> work.handles(kind))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("nothing does jobs of kind " + kind));
     }

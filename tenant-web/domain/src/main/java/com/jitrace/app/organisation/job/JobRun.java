@@ -40,6 +40,10 @@ public final class JobRun {
         return job.id();
     }
 
+    public String kind() {
+        return job.kind();
+    }
+
     /** The user in whose name the job works. */
     public SignedIn who() {
         return who;

@@ -17,7 +17,7 @@ class JobTerm {
                 "job",
                 List.of("id"),
                 "ended_at",
-                "ended_at > 0 AND result_until = 0 AND NOT EXISTS (SELECT 1 FROM part_import p WHERE p.job_id = job.id)",
+                "ended_at > 0 AND result_until = 0 AND NOT EXISTS (SELECT 1 FROM file_import p WHERE p.job_id = job.id)",
                 KEPT);
     }
 }

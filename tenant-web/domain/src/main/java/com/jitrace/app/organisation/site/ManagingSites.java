@@ -4,27 +4,24 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.ZoneId;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
+import org.hibernate.Session;
 
 /** Adds, changes and closes the signed-in organisation's sites, and those that a brand lists for its partners. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ManagingSites {
-    public static final int FILE_ROWS_MAX = 5_000;
+
     static final int SITES_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
@@ -52,48 +49,45 @@ public class ManagingSites {
      * @param id of the site to change, or ""
      */
     public ListOutcome save(String id, SiteForm form) {
-        return change(changes -> changes.add(0, id, form, Set.of()), List.of());
+        return change(changes -> changes.addForm(id, form), ImportRun.DIRECT);
     }
 
-    /** Stores each row of a file, or none. Sites that it does not name stay as they are. */
-    public ListOutcome take(byte[] bytes) {
-        try {
-            FieldFile file = FieldFile.read(bytes, FILE_ROWS_MAX, SiteForm.HEADERS, List.of("name"));
-            Set<String> missing = new HashSet<>(SiteForm.HEADERS.keySet());
-            missing.removeAll(file.rows().getFirst().cells().keySet());
-            return change(
-                    changes -> file.rows().forEach(row -> changes.add(row.line(), "", SiteForm.of(row), missing)),
-                    file.notes());
-        } catch (UnreadableTable e) {
-            return ListOutcome.NotStored.of(e);
-        }
-    }
-
-    private ListOutcome change(Consumer<SiteChanges> forms, List<Sentence> notes) {
+    /** For trying changes without storing them. */
+    SiteChanges draft() {
         List<Partner> known = partners.all(unitOfWork.user().organisation());
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inOwnDatabase(session -> draft(session, known));
+    }
+
+    private SiteChanges draft(Session session, List<Partner> known) {
+        return new SiteChanges(new SiteRows(session).where(Sql.of("copied = 0")), known, unitOfWork::newId);
+    }
+
+    ListOutcome change(Consumer<SiteChanges> forms, ImportRun run) {
+        List<Partner> known = partners.all(unitOfWork.user().organisation());
+        return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
             // two uploads of one file take turns, so that the second finds the sites of the first
             Sql.of("INSERT INTO console_zone (id, zone) VALUES (1, '') ON DUPLICATE KEY UPDATE id = id")
                     .execute(session);
-            SiteChanges changes =
-                    new SiteChanges(new SiteRows(session).where(Sql.of("copied = 0")), known, unitOfWork::newId);
+            SiteChanges changes = draft(session, known);
             forms.accept(changes);
-            ListOutcome outcome = changes.outcome(notes);
+            ListOutcome outcome = changes.outcome();
             if (outcome instanceof ListOutcome.Stored && !changes.changed().isEmpty()) {
-                new SiteRows(session).store(changes.changed());
-                changes.changed().stream()
-                        .filter(site -> site.party().isEmpty())
-                        .findFirst()
-                        .ifPresent(own -> Sql.of(
-                                        "UPDATE console_zone SET zone = ? WHERE zone = ''",
-                                        TimeZones.of(own.region()).getId())
-                                .execute(session));
-                events.publish(
-                        session,
-                        new SitesChanged(unitOfWork.newId(), changes.changed().size()));
+                store(session, changes.changed());
             }
             return outcome;
-        });
+        }));
+    }
+
+    private void store(Session session, List<Site> changed) {
+        new SiteRows(session).store(changed);
+        changed.stream()
+                .filter(site -> site.party().isEmpty())
+                .findFirst()
+                .ifPresent(own -> Sql.of(
+                                "UPDATE console_zone SET zone = ? WHERE zone = ''",
+                                TimeZones.of(own.region()).getId())
+                        .execute(session));
+        events.publish(session, new SitesChanged(unitOfWork.newId(), changed.size()));
     }
 
     /** Consumers no longer see it, and its staff can no longer sell there; false when the organisation does not keep such a site. */

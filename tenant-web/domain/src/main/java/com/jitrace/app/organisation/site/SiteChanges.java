@@ -4,10 +4,10 @@ import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +16,20 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Turns forms into the changes of one organisation's list. A form means a known site when it has its GLN, or its name at its place. */
+/** Turns forms into the changes of one organisation's list. A form means a known site when it has its GLN, or its name at its place and no other GLN. */
 final class SiteChanges {
+    record SiteChange(Optional<Site> before, Site after) {}
+
     private final Supplier<String> newId;
     private final Map<String, String> partiesByName = new HashMap<>();
-    private final Map<String, Site> byKey = new HashMap<>();
+    private final Map<String, Set<String>> idsByKey = new HashMap<>();
     private final Map<String, Site> byGln = new HashMap<>();
     private final Map<String, Site> byId = new HashMap<>();
     private final Map<TypedPlace, Optional<String>> regions = new HashMap<>();
     private final Map<String, Integer> lines = new LinkedHashMap<>();
     private final List<Site> changed = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
+    private final Map<String, String> partnerNames = new HashMap<>();
     private int added;
 
     /** @param known those that the organisation can edit */
@@ -36,51 +39,80 @@ final class SiteChanges {
         for (Partner partner : partners) {
             partiesByName.put(Spelling.fold(partner.name()), partner.partyId());
             partiesByName.put(partner.partyId(), partner.partyId());
+            partnerNames.put(partner.partyId(), partner.name());
         }
     }
 
     private void remember(Site site) {
         byId.put(site.id(), site);
-        byKey.put(site.key(), site);
+        idsByKey.computeIfAbsent(site.key(), key -> new HashSet<>()).add(site.id());
         if (!site.gln().isEmpty()) {
             byGln.put(site.gln(), site);
         }
     }
 
-    /**
-     * @param id of the site to change; "" to find it by the form
-     * @param missing the fields about which the form says nothing, so that a known site keeps them
-     */
-    void add(int line, String id, SiteForm form, Set<String> missing) {
-        read(line, form).ifPresent(typed -> {
-            Optional<Site> known = Optional.ofNullable(
-                    id.isEmpty() ? byGln.getOrDefault(typed.gln(), byKey.get(typed.key())) : byId.get(id));
-            Site site = known.map(old -> over(old, typed, missing)).orElseGet(() -> typed.withId(newId.get()));
-            Optional<FieldFault> fault =
-                    !id.isEmpty() && known.isEmpty() ? Optional.of(FieldFault.of("", "sites.unknown")) : clash(site);
-            if (fault.isPresent()) {
-                faults.add(fault.get().inLine(line));
-                return;
-            }
-            lines.put(site.id(), line);
-            if (!known.equals(Optional.of(site))) {
-                added += known.isEmpty() ? 1 : 0;
-                changed.add(site);
-                remember(site);
-            }
+    /** @param id of the site to change; "" to find it by the form */
+    void addForm(String id, SiteForm form) {
+        if (!id.isEmpty() && !byId.containsKey(id)) {
+            faults.add(FieldFault.of("", "sites.unknown"));
+            return;
+        }
+        read(0, form).ifPresent(typed -> {
+            Optional<Site> known = Optional.ofNullable(byId.get(id)).or(() -> meantBy(typed));
+            accept(0, known, typed.withId(known.map(Site::id).orElseGet(newId)));
         });
     }
 
-    private static Site over(Site old, Site typed, Set<String> missing) {
+    /** A known site keeps what the row leaves empty. The result is empty after a fault. */
+    Optional<SiteChange> addRow(int line, SiteForm row) {
+        SiteForm form =
+                Optional.ofNullable(byGln.get(row.gln())).map(row::completedBy).orElse(row);
+        return read(line, form).flatMap(typed -> {
+            Optional<Site> known = meantBy(typed);
+            return accept(
+                    line, known, known.map(old -> over(old, typed, form)).orElseGet(() -> typed.withId(newId.get())));
+        });
+    }
+
+    private Optional<Site> meantBy(Site typed) {
+        return Optional.ofNullable(byGln.get(typed.gln()))
+                .or(() -> Optional.of(namesakes(typed).toList())
+                        .filter(all -> all.size() == 1)
+                        .map(List::getFirst));
+    }
+
+    /** A chain's branches in one city differ only in their GLNs. */
+    private Stream<Site> namesakes(Site site) {
+        return idsByKey.getOrDefault(site.key(), Set.of()).stream()
+                .flatMap(id -> Stream.ofNullable(byId.get(id)))
+                .filter(other -> site.gln().isEmpty() || other.gln().isEmpty());
+    }
+
+    private Optional<SiteChange> accept(int line, Optional<Site> known, Site site) {
+        Optional<FieldFault> fault = clash(site);
+        if (fault.isPresent()) {
+            faults.add(fault.get().inLine(line));
+            return Optional.empty();
+        }
+        lines.put(site.id(), line);
+        if (!known.equals(Optional.of(site))) {
+            added += known.isEmpty() ? 1 : 0;
+            changed.add(site);
+            remember(site);
+        }
+        return Optional.of(new SiteChange(known, site));
+    }
+
+    private static Site over(Site old, Site typed, SiteForm row) {
         return new Site(
                 old.id(),
-                missing.contains("partner") ? old.party() : typed.party(),
-                missing.contains("kind") ? old.kind() : typed.kind(),
+                row.partner().isEmpty() ? old.party() : typed.party(),
+                row.kind().isEmpty() ? old.kind() : typed.kind(),
                 typed.name(),
                 typed.region(),
-                missing.contains("city") ? old.city() : typed.city(),
-                missing.contains("gln") ? old.gln() : typed.gln(),
-                missing.contains("link") ? old.link() : typed.link(),
+                row.city().isEmpty() ? old.city() : typed.city(),
+                row.gln().isEmpty() ? old.gln() : typed.gln(),
+                row.link().isEmpty() ? old.link() : typed.link(),
                 false,
                 true);
     }
@@ -89,10 +121,15 @@ final class SiteChanges {
         if (lines.containsKey(site.id())) {
             return Optional.of(FieldFault.of("name", "list.twice", String.valueOf(lines.get(site.id()))));
         }
-        return Stream.of(byKey.get(site.key()), byGln.get(site.gln()))
-                .filter(other -> other != null && !other.id().equals(site.id()))
+        return Stream.concat(namesakes(site), Stream.ofNullable(byGln.get(site.gln())))
+                .filter(other -> !other.id().equals(site.id()))
                 .findFirst()
                 .map(other -> FieldFault.of("name", "sites.taken", other.name()));
+    }
+
+    /** "" for an own site. */
+    String partnerOf(Site site) {
+        return partnerNames.getOrDefault(site.party(), site.party());
     }
 
     private Optional<Site> read(int line, SiteForm form) {
@@ -100,7 +137,8 @@ final class SiteChanges {
         Optional<String> region = regions.computeIfAbsent(form.place(), TypedPlace::certain);
         String party = form.partner().isEmpty() ? "" : partiesByName.get(Spelling.fold(form.partner()));
         if (region.isEmpty()) {
-            found.add(FieldFault.of("region", "sites.region-bad", (form.region() + " " + form.city()).strip()));
+            found.add(FieldFault.of(
+                    "region", "sites.region-bad", (form.region() + " " + form.city() + " " + form.country()).strip()));
         }
         if (party == null) {
             found.add(FieldFault.of("partner", "sites.partner-bad", form.partner()));
@@ -125,12 +163,12 @@ final class SiteChanges {
         return changed;
     }
 
-    ListOutcome outcome(List<Sentence> notes) {
+    ListOutcome outcome() {
         if (faults.isEmpty() && byId.size() > ManagingSites.SITES_MAX) {
             return ListOutcome.NotStored.of("", "sites.too-many", ManagingSites.SITES_MAX);
         }
         return faults.isEmpty()
-                ? new ListOutcome.Stored(List.copyOf(lines.keySet()), added, changed.size() - added, notes)
+                ? new ListOutcome.Stored(List.copyOf(lines.keySet()), added, changed.size() - added, List.of())
                 : new ListOutcome.NotStored(faults);
     }
 }

@@ -2,7 +2,6 @@ package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,53 +15,54 @@ import java.util.stream.Stream;
 /**
  * A site as it was typed.
  *
- * @param kind a word for it in English or Chinese; "" is a shop
+ * @param kind a word for it; "" is a shop
  * @param partner the name or party of the brand's partner that runs it; "" for an own site
  */
-public record SiteForm(String name, String kind, String region, String city, String gln, String link, String partner) {
-    static final Map<String, String> HEADERS = Map.of(
-            "name", "(site|shop|store|branch)(name)?|filiale|(门店|店铺|仓库|网点)(名称)?|名称|店名",
-            "kind", "type|art|类型",
-            "region", "state|province|bundesland|地区|省|省份",
-            "city", "town|ort|stadt|城市|市",
-            "gln", "globallocationnumber|位置码",
-            "link", "url|website|网址",
-            "partner", "distributor|经销商|所属经销商|合作伙伴");
+public record SiteForm(
+        String name, String kind, String region, String city, String gln, String link, String partner, String country) {
 
     private static final int NAME_CHARACTERS_MAX = 120;
     private static final int CITY_CHARACTERS_MAX = 80;
     private static final Pattern LINK = Pattern.compile("(https://[^\\s\"<>]{3,292})?");
     private static final Map<Site.Kind, Pattern> KINDS = Map.of(
-            Site.Kind.WAREHOUSE, Pattern.compile("warehouse|factory|lager|仓库|工厂"),
-            Site.Kind.SHOP, Pattern.compile("|shop|store|laden|门店|商店|店铺"),
-            Site.Kind.ONLINE_SHOP, Pattern.compile("online(shop|store)?|webshop|网店|线上店|电商"));
+            Site.Kind.WAREHOUSE, Pattern.compile("warehouse|factory|lager|werk|entrepot|usine|almacen|fabrica|仓库|工厂"),
+            Site.Kind.SHOP, Pattern.compile("|shop|store|laden|filiale|magasin|boutique|tienda|门店|商店|店铺"),
+            Site.Kind.ONLINE_SHOP,
+                    Pattern.compile("online(shop|store)?|webshop|boutiqueenligne|tiendaonline|网店|线上店|电商"));
 
     public SiteForm {
         name = oneLine(name);
         city = oneLine(city);
         region = region.strip();
-        gln = Spelling.plain(gln).replace(" ", "");
+        gln = Spelling.plain(gln).replaceAll("^'| |[.,]0{1,2}$", "");
         link = link.strip();
         partner = partner.strip();
+    }
+
+    public SiteForm(String name, String kind, String region, String city, String gln, String link, String partner) {
+        this(name, kind, region, city, gln, link, partner, "");
+    }
+
+    /** With the name and place of a site where this form has none. */
+    SiteForm completedBy(Site site) {
+        boolean samePlace = region.isEmpty() && (city.isEmpty() || city.equals(site.city()));
+        return new SiteForm(
+                name.isEmpty() ? site.name() : name,
+                kind,
+                samePlace ? site.region() : region,
+                city,
+                gln,
+                link,
+                partner,
+                country);
     }
 
     private static String oneLine(String text) {
         return text.replaceAll("\\p{Cc}+", " ").strip();
     }
 
-    static SiteForm of(FieldFile.FieldRow row) {
-        return new SiteForm(
-                row.text("name"),
-                row.text("kind"),
-                row.text("region"),
-                row.text("city"),
-                row.text("gln"),
-                row.text("link"),
-                row.text("partner"));
-    }
-
     TypedPlace place() {
-        return new TypedPlace(region, city);
+        return new TypedPlace(region, city, country);
     }
 
     Optional<Site.Kind> knownKind() {

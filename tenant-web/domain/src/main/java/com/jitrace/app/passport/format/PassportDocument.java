@@ -1,6 +1,7 @@
 package com.jitrace.app.passport.format;
 
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.spi.PassportField;
@@ -54,7 +55,7 @@ final class PassportDocument {
         return JSON.matcher(new String(bytes, TextEncoding.unicodeOf(bytes))).lookingAt();
     }
 
-    static PassportFile read(PassportType type, byte[] bytes, String subject) throws UnreadableTable {
+    static Table read(PassportType type, byte[] bytes, String subject) throws UnreadableTable {
         JsonObject json = parsed(bytes);
         PassportDocument document = new PassportDocument();
         document.collect("", json, "", 0);
@@ -69,8 +70,7 @@ final class PassportDocument {
                 .orElse("");
         Optional<Boolean> archived =
                 json.getString("dppStatus", "").equalsIgnoreCase("archived") ? Optional.of(true) : Optional.empty();
-        return new PassportFile(
-                List.of(new PassportChange(0, named, values, archived)), List.of(), document.unused(used));
+        return PassportFile.ofDocument(new PassportChange(0, named, values, archived), document.unused(used));
     }
 
     private static JsonObject parsed(byte[] bytes) throws UnreadableTable {

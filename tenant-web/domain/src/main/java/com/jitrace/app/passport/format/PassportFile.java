@@ -3,114 +3,146 @@ package com.jitrace.app.passport.format;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
-import com.jitrace.spi.PassportField;
-import com.jitrace.spi.PassportType;
-import java.util.ArrayList;
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.WrittenYesNo;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The changes in a table or a JSON document.
- *
- * @param unused the places in a document whose values have no field
- */
-public record PassportFile(List<PassportChange> changes, List<Sentence> notes, List<String> unused) {
-    public static final int ROWS_MAX = 500;
+/** Changes of passports as a table. A JSON document becomes a table of one row. */
+public final class PassportFile {
+    /** The key of the note about a place in a document whose value has no field. */
+    public static final String UNUSED = "passports.unused";
 
-    private static final int COLUMNS_MAX = PassportType.FIELDS_MAX + 50;
-    private static final String GTIN = "(01)";
-    private static final String LOT = "(10)";
-    private static final String CODE = "(21)";
-    private static final Map<String, String> SUBJECT_HEADERS = Map.of(
-            "gtin", GTIN, "ean", GTIN, "条码", GTIN, "lot", LOT, "batch", LOT, "批号", LOT, "code", CODE, "link", CODE,
-            "防伪码", CODE);
+    static final int ROWS_MAX = 100_000;
+    private static final int DOCUMENT_BYTES_MAX = 2 << 20;
 
-    /** @param subject replaces that of a document, and stands for rows that name none; or "" */
-    public static PassportFile read(DeclaredPassport declared, byte[] bytes, String subject) throws UnreadableTable {
-        Map<String, String> headers = headers(declared);
-        TableKind kind = new TableKind(
-                FieldFile.BYTES_MAX,
-                ROWS_MAX,
-                COLUMNS_MAX,
-                header -> headers.containsKey(Spelling.fold(header)),
-                cell -> false);
-        if (bytes.length > FieldFile.BYTES_MAX) {
-            throw kind.tooLarge();
+    // the ids of a pack's fields have no dot
+    private static final String GTIN = "passport.gtin";
+    private static final String LOT = "passport.lot";
+    private static final String CODE = "passport.code";
+    private static final String SUBJECT = "passport.subject";
+    private static final String ARCHIVED = "passport.archived";
+    private static final Set<String> OWN_FIELDS = Set.of(GTIN, LOT, CODE, SUBJECT, ARCHIVED);
+    /** These headers name the subject even if a pack has a field of that name. */
+    private static final Set<String> RESERVED =
+            Set.of("gtin", "ean", "条码", "lot", "batch", "批号", "code", "link", "防伪码");
+
+    private PassportFile() {}
+
+    public static boolean isDocument(byte[] bytes) {
+        return PassportDocument.isJson(bytes);
+    }
+
+    /** @param subject replaces that of a document; or "" */
+    public static Table read(DeclaredPassport declared, byte[] bytes, String subject) throws UnreadableTable {
+        if (!isDocument(bytes)) {
+            return TableKind.of(ROWS_MAX, fields(declared)).read(bytes);
         }
-        return PassportDocument.isJson(bytes)
-                ? PassportDocument.read(declared.type(), bytes, subject)
-                : ofTable(kind.read(bytes), headers, subject);
+        if (bytes.length > DOCUMENT_BYTES_MAX) {
+            throw new UnreadableTable("table.too-large", DOCUMENT_BYTES_MAX >> 20, 1);
+        }
+        return PassportDocument.read(declared.type(), bytes, subject);
+    }
+
+    static Table ofDocument(PassportChange change, List<String> unused) {
+        Map<String, String> cells = new LinkedHashMap<>(Map.of(SUBJECT, change.subject()));
+        new TreeMap<>(change.values()).forEach((id, value) -> cells.put(headerOf(id), value));
+        change.archived().ifPresent(archived -> cells.put(ARCHIVED, archived.toString()));
+        return new Table(
+                List.copyOf(cells.keySet()),
+                List.of(List.copyOf(cells.values())),
+                List.of(2),
+                unused.stream().map(place -> Sentence.of(UNUSED, place)).toList());
+    }
+
+    private static String headerOf(String id) {
+        return RESERVED.contains(Spelling.fold(id)) ? "field." + id : id;
     }
 
     /** The first row of a table with all fields. */
     public static String template(DeclaredPassport declared) {
         return declared.type().fields().stream()
-                .map(PassportField::id)
+                .map(field -> headerOf(field.id()))
                 .collect(Collectors.joining(",", "gtin,lot,code,", "\r\n"));
     }
 
-    private static Map<String, String> headers(DeclaredPassport declared) {
-        Map<String, String> headers = new HashMap<>();
+    public static List<FileField> fields(DeclaredPassport declared) {
+        Map<String, String> ids = new HashMap<>();
         for (Language language : Language.values()) {
             declared.type()
                     .fields()
                     .forEach(field ->
-                            headers.put(Spelling.fold(declared.worded(field).label(language.locale())), field.id()));
+                            ids.put(Spelling.fold(declared.worded(field).label(language.locale())), field.id()));
         }
-        declared.type().fields().forEach(field -> headers.put(Spelling.fold(field.id()), field.id()));
-        headers.putAll(SUBJECT_HEADERS);
-        return headers;
+        declared.type().fields().forEach(field -> ids.put(Spelling.fold(headerOf(field.id())), field.id()));
+        ids.keySet().removeAll(RESERVED);
+        Map<String, String> idsByHeader = new HashMap<>();
+        UnaryOperator<String> idOf =
+                header -> idsByHeader.computeIfAbsent(header, one -> ids.getOrDefault(Spelling.fold(one), ""));
+        return Stream.concat(
+                        declared.type().fields().stream()
+                                .map(field -> FileField.of(
+                                        field.id(),
+                                        Translated.by(language ->
+                                                declared.worded(field).label(language.locale())),
+                                        List.of(header -> idOf.apply(header).equals(field.id())))),
+                        Stream.of(
+                                FileField.of(GTIN, Translated.of("table.field.gtin"), List.of(Header.GTIN)),
+                                FileField.of(LOT, Translated.of("table.field.lot"), List.of(Header.LOT)),
+                                FileField.of(
+                                        CODE,
+                                        Translated.of("table.field.code"),
+                                        List.of(
+                                                Header.CODE,
+                                                FileField.spelled("link").or(FileField.spelled("digital link")),
+                                                Header.SERIAL)),
+                                FileField.of(SUBJECT, Translated.of("table.field.subject"), List.of(SUBJECT::equals)),
+                                FileField.of(
+                                        ARCHIVED, Translated.of("table.field.archived"), List.of(ARCHIVED::equals))))
+                .toList();
     }
 
-    private static PassportFile ofTable(Table table, Map<String, String> headers, String subject)
-            throws UnreadableTable {
-        Map<String, Integer> columns = new HashMap<>();
-        for (int column = 0; column < table.header().size(); column++) {
-            String field = headers.get(Spelling.fold(table.header().get(column)));
-            Integer other = field == null ? null : columns.put(field, column);
-            if (other != null) {
-                throw new UnreadableTable("table.column-twice", table.name(other), table.name(column));
-            }
-        }
-        if (SUBJECT_HEADERS.values().containsAll(columns.keySet())) {
-            throw new UnreadableTable("passports.no-fields");
-        }
-        if (table.rows().isEmpty()) {
-            throw new UnreadableTable("table.empty");
-        }
-        table.refuseErrors(columns::containsValue);
-        List<PassportChange> changes = new ArrayList<>();
-        for (List<String> row : table.rows()) {
-            int line = table.line(changes.size() + 1);
-            if (row.size() != table.header().size()) {
-                throw new UnreadableTable("list.cells", line);
-            }
-            Map<String, String> cells = new HashMap<>();
-            columns.forEach((field, column) -> cells.put(field, row.get(column)));
-            cells.values().removeIf(String::isBlank);
-            String named =
-                    subjectOf(cells.getOrDefault(GTIN, ""), cells.getOrDefault(LOT, ""), cells.getOrDefault(CODE, ""));
-            cells.keySet().removeAll(SUBJECT_HEADERS.values());
-            changes.add(new PassportChange(line, named.isEmpty() ? subject : named, cells, Optional.empty()));
-        }
-        return new PassportFile(changes, table.notes(columns::containsValue), List.of());
+    public static boolean hasValues(FieldFile file) {
+        return !OWN_FIELDS.containsAll(file.columns().keySet());
+    }
+
+    public static boolean hasCodes(FieldFile file) {
+        return file.has(CODE);
     }
 
     /** Cells that name nothing stay readable for the refusal, and cannot be taken for another subject. */
-    private static String subjectOf(String gtin, String lot, String code) {
-        return (gtin + lot + code).isEmpty()
-                ? ""
-                : ProductIdentifier.of(gtin, lot, code)
-                        .map(ProductIdentifier::path)
-                        .orElse("gtin=" + gtin + ", lot=" + lot + ", code=" + code);
+    public static String subjectOf(FieldRow row, String otherwise) {
+        String gtin = row.text(GTIN);
+        String lot = row.text(LOT);
+        String code = row.text(CODE);
+        if ((gtin + lot + code).isEmpty()) {
+            return row.text(SUBJECT).isEmpty() ? otherwise : row.text(SUBJECT);
+        }
+        return ProductIdentifier.of(gtin, lot, code)
+                .map(ProductIdentifier::path)
+                .orElseGet(() -> "gtin=" + gtin + ", lot=" + lot + ", code=" + code);
+    }
+
+    /** Without its subject. */
+    public static PassportChange changeOf(FieldRow row) {
+        Map<String, String> values = row.values();
+        values.keySet().removeAll(OWN_FIELDS);
+        return new PassportChange(row.line(), "", values, WrittenYesNo.read(row.text(ARCHIVED)));
     }
 }

@@ -8,11 +8,19 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -56,23 +64,64 @@ public class PassportSubjects {
                                 named.lot().isEmpty() ? Optional.of(model) : lot(session, model, named.lot())));
     }
 
+    /** The same for many identifiers, in few queries; those that name nothing are left out. */
+    public Map<ProductIdentifier, PassportSubject> findAll(OrganisationId brand, List<ProductIdentifier> identifiers) {
+        Map<String, PassportSubject> byCode = new HashMap<>();
+        codeLookup
+                .locate(identifiers.stream()
+                        .flatMap(named -> Code.read(named.code()).stream())
+                        .toList())
+                .values()
+                .stream()
+                .filter(item -> item.brand().equals(brand))
+                .collect(Collectors.groupingBy(IssuedItem::ref))
+                .values()
+                .forEach(items -> databases
+                        .read(brand, session -> ofBatch(session, items))
+                        .forEach(subject -> byCode.put(subject.identifier().code(), subject)));
+        Map<ProductIdentifier, PassportSubject> found = new HashMap<>();
+        identifiers.stream()
+                .distinct()
+                .forEach(named -> (named.granularity() == Granularity.ITEM
+                                ? Optional.ofNullable(byCode.get(named.code()))
+                                : find(brand, named))
+                        .filter(subject -> named.gtin().isEmpty()
+                                || named.gtin().equals(subject.identifier().gtin()))
+                        .ifPresent(subject -> found.put(named, subject)));
+        return found;
+    }
+
     public Optional<PassportSubject> of(IssuedItem item) {
-        return databases.read(
-                item.brand(),
-                session -> model(session, item.brand(), item.gtin().value()).map(model -> {
-                    String lot =
-                            readModel.state(session, item.ref(), item.index()).lot();
+        return databases.read(item.brand(), session -> ofBatch(session, List.of(item))).stream()
+                .findFirst();
+    }
+
+    private List<PassportSubject> ofBatch(Session session, List<IssuedItem> items) {
+        IssuedItem first = items.getFirst();
+        IntSummaryStatistics indexes =
+                items.stream().mapToInt(IssuedItem::index).summaryStatistics();
+        NavigableMap<Integer, String> lotFrom = new TreeMap<>(Map.of(0, ""));
+        for (Run run : readModel.runs(session, first.ref(), indexes.getMin(), indexes.getMax())) {
+            lotFrom.put(run.first(), run.state().lot());
+            lotFrom.putIfAbsent(run.last() + 1, "");
+        }
+        Map<String, String> labels = new HashMap<>();
+        return model(session, first.brand(), first.gtin().value()).stream()
+                .flatMap(model -> items.stream().map(item -> {
+                    String lot = Objects.requireNonNull(lotFrom.floorEntry(item.index()))
+                            .getValue();
+                    String label = labels.computeIfAbsent(
+                            lot, id -> lots.label(session, id).orElse(""));
                     return new PassportSubject(
                             item.brand(),
                             model.productName(),
                             new ProductIdentifier(
-                                    item.gtin().value(),
-                                    lots.label(session, lot).orElse(""),
-                                    item.code().value()),
+                                    item.gtin().value(), label, item.code().value()),
                             Stream.of(model.key(), lot, PassportSubject.itemKey(item.ref(), item.index()))
                                     .filter(key -> !key.isEmpty())
                                     .toList());
-                }));
+                }))
+                .toList();
     }
 
     /** The code of an item that has versions of its own. */

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -55,6 +57,19 @@ public class PassportVersions {
     /** The same with pending versions and all groups, for the brand's next change. */
     public List<PassportVersion> latest(Session session, List<String> keys) {
         return newest(session, keys, NOT_REFUSED, Audience.BRAND);
+    }
+
+    /** The same by key, in one query. */
+    public Map<String, PassportVersion> latestByKey(Session session, Set<String> keys) {
+        return read(
+                        session,
+                        Sql.of(
+                                "JOIN (SELECT v.subject, MAX(v.written_at) written_at FROM passport_version v WHERE v.subject IN (?) AND ? GROUP BY v.subject) n ON n.subject = v.subject AND n.written_at = v.written_at",
+                                keys,
+                                NOT_REFUSED),
+                        Audience.BRAND)
+                .stream()
+                .collect(Collectors.toMap(PassportVersion::subject, version -> version));
     }
 
     /** By index, the newest final public values of those items in first…last that have any of their own. */

@@ -17,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ public class VersionCommitter {
     /** @param values all of the subject's own, each of a field of the schema */
     public record NewVersion(
             PassportSubject subject, PassportSchema schema, Map<String, String> values, boolean archived) {}
+
+    private record StoredSchema(String hash, Map<String, Access> groups) {}
 
     private record Sealed(NewVersion version, CanonicalJson header, List<GroupOpening> openings) {
         Hash leaf() {
@@ -60,7 +63,8 @@ public class VersionCommitter {
 
     /** Returns the submission. The caller has locked the products' rows. */
     public long commit(Session session, String party, List<NewVersion> versions) {
-        Map<PassportSchema, String> hashes = new HashMap<>();
+        // versions share their schema, whose hash code would cost more than a version
+        IdentityHashMap<PassportSchema, StoredSchema> schemas = new IdentityHashMap<>();
         Map<Lot, List<Sealed>> anchors = new LinkedHashMap<>();
         versions.stream()
                 .collect(Collectors.groupingBy(version -> version.subject().productId()))
@@ -79,11 +83,8 @@ public class VersionCommitter {
                     List<Sealed> committed = some.stream()
                             .map(version -> seal(
                                     version,
-                                    common.with(
-                                            "schema",
-                                            hashes.computeIfAbsent(
-                                                    version.schema(),
-                                                    schema -> documents.storeDocument(session, schema.json())))))
+                                    common,
+                                    schemas.computeIfAbsent(version.schema(), schema -> store(session, schema))))
                             .toList();
                     anchors.put(
                             new Lot(
@@ -106,24 +107,27 @@ public class VersionCommitter {
         return submission;
     }
 
+    private StoredSchema store(Session session, PassportSchema schema) {
+        return new StoredSchema(
+                documents.storeDocument(session, schema.json()),
+                schema.fields().stream().collect(Collectors.toMap(FieldDefinition::id, FieldDefinition::access)));
+    }
+
     /** Empty groups are committed too, so that nobody sees which ones have values. */
-    private Sealed seal(NewVersion version, CanonicalJson common) {
+    private Sealed seal(NewVersion version, CanonicalJson common, StoredSchema schema) {
         List<GroupOpening> openings = new ArrayList<>();
         CanonicalJson commitments = CanonicalJson.EMPTY;
         for (Access group : Access.values()) {
             Map<String, String> values = new HashMap<>(version.values());
-            values.keySet()
-                    .retainAll(version.schema().fields().stream()
-                            .filter(field -> field.access() == group)
-                            .map(FieldDefinition::id)
-                            .collect(Collectors.toSet()));
+            values.keySet().removeIf(id -> schema.groups().get(id) != group);
             openings.add(new GroupOpening(group, unitOfWork.newId(), StoredValues.json(values)));
             commitments = commitments.with(group.name(), openings.getLast().commitment());
         }
         PassportSubject subject = version.subject();
         return new Sealed(
                 version,
-                common.with("gtin", subject.identifier().gtin())
+                common.with("schema", schema.hash())
+                        .with("gtin", subject.identifier().gtin())
                         .with("granularity", subject.granularity().id())
                         .with("of", subject.qualifier())
                         .with("status", version.archived() ? "archived" : "active")
@@ -133,6 +137,9 @@ public class VersionCommitter {
 
     private static void insert(Session session, Lot anchor, List<Sealed> committed, long submission) {
         List<Hash> leaves = committed.stream().map(Sealed::leaf).toList();
+        List<List<Hash>> paths =
+                leaves.stream().<List<Hash>>map(leaf -> new ArrayList<>()).toList();
+        fillPaths(leaves, paths);
         List<List<Object>> rows = new ArrayList<>();
         for (Sealed one : committed) {
             PassportSubject subject = one.version().subject();
@@ -148,7 +155,7 @@ public class VersionCommitter {
                     anchor.lot(),
                     index,
                     leaves.size(),
-                    Hash.joined(LogTree.inclusion(leaves, index)),
+                    Hash.joined(paths.get(index)),
                     submission));
         }
         Sql.insert(
@@ -156,5 +163,20 @@ public class VersionCommitter {
                 "INSERT INTO passport_version (subject, written_at, product_id, granularity, pack, header, openings, anchor, anchor_index, anchor_size, anchor_path, outbox_id)",
                 rows,
                 "");
+    }
+
+    /** Gives each leaf its {@link LogTree#inclusion} path while hashing the tree once, and returns the root. */
+    private static Hash fillPaths(List<Hash> leaves, List<List<Hash>> paths) {
+        int size = leaves.size();
+        if (size == 1) {
+            return leaves.getFirst();
+        }
+        int split = Integer.highestOneBit(size - 1);
+        Hash left = fillPaths(leaves.subList(0, split), paths.subList(0, split));
+        Hash right = fillPaths(leaves.subList(split, size), paths.subList(split, size));
+        for (int index = 0; index < size; index++) {
+            paths.get(index).add(index < split ? right : left);
+        }
+        return LogTree.nodeHash(left, right);
     }
 }

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 final class VersionPlan {
     private final DeclaredPassport declared;
     private final PassportSchema schema;
+    private final Map<String, PassportField> fields;
     private final Language language;
     private final Function<String, Optional<PassportVersion>> stored;
     private final Map<String, Map<String, String>> valuesByKey = new HashMap<>();
@@ -39,6 +40,7 @@ final class VersionPlan {
     VersionPlan(DeclaredPassport declared, Language language, Function<String, Optional<PassportVersion>> stored) {
         this.declared = declared;
         this.schema = PassportSchema.of(declared);
+        this.fields = declared.type().fields().stream().collect(Collectors.toMap(PassportField::id, field -> field));
         this.language = language;
         this.stored = stored;
     }
@@ -51,6 +53,16 @@ final class VersionPlan {
         return faults;
     }
 
+    /** Forgets the versions and faults so far, but not what later changes are checked against. */
+    void clear() {
+        versions.clear();
+        faults.clear();
+    }
+
+    private Optional<PassportField> field(String id) {
+        return Optional.ofNullable(fields.get(id));
+    }
+
     void add(PassportSubject subject, PassportChange change) {
         Consumer<FieldFault> refuse = fault -> faults.add(fault.inLine(change.line()));
         Optional.ofNullable(lines.putIfAbsent(subject.key(), change.line()))
@@ -59,7 +71,7 @@ final class VersionPlan {
         Map<String, String> before = earlier.map(PassportVersion::values).orElse(Map.of());
         Map<String, String> values = new TreeMap<>(before);
         new TreeMap<>(change.values()).forEach((id, typed) -> {
-            if (typed.isBlank() && (before.containsKey(id) || declared.field(id).isPresent())) {
+            if (typed.isBlank() && (before.containsKey(id) || field(id).isPresent())) {
                 values.remove(id);
             } else {
                 checked(subject, id, typed, refuse).ifPresent(value -> values.put(id, value));
@@ -67,6 +79,9 @@ final class VersionPlan {
         });
         valuesByKey.put(subject.key(), values);
         checkRules(subject, refuse);
+        if (subject.granularity() == Granularity.ITEM) {
+            valuesByKey.remove(subject.key());
+        }
         boolean wasArchived = earlier.filter(PassportVersion::archived).isPresent();
         boolean archived = change.archived().orElse(wasArchived);
         if (values.equals(before) && archived == wasArchived) {
@@ -88,13 +103,13 @@ final class VersionPlan {
     }
 
     private boolean isValid(String id, String value) {
-        return declared.field(id)
+        return field(id)
                 .filter(field -> field.attribute().check(value).isEmpty())
                 .isPresent();
     }
 
     private Optional<String> checked(PassportSubject subject, String id, String typed, Consumer<FieldFault> refuse) {
-        Optional<PassportField> field = declared.field(id);
+        Optional<PassportField> field = field(id);
         if (field.isEmpty() || (field.get().perItem() && subject.granularity() != Granularity.ITEM)) {
             refuse.accept(
                     FieldFault.of(id, field.isEmpty() ? "passports.field-unknown" : "passports.only-items", label(id)));
@@ -143,7 +158,7 @@ final class VersionPlan {
     }
 
     private String label(String id) {
-        return declared.field(id)
+        return field(id)
                 .map(field -> declared.worded(field).label(language.locale()))
                 .orElse(id);
     }

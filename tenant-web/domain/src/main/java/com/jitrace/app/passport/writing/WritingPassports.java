@@ -4,33 +4,34 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.extension.DeclaredPassports;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Writes new versions of the signed-in brand's passports, all of a request or none. The pack may be "" while only one with a passport is on. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class WritingPassports {
-    private record Located(PassportSubject subject, PassportChange change) {}
+    record Located(PassportSubject subject, PassportChange change) {}
 
     private final UnitOfWork unitOfWork;
     private final DeclaredPassports declaredPassports;
@@ -60,7 +61,12 @@ public class WritingPassports {
     /** @param language of the labels in faults */
     public PassportOutcome write(String pack, PassportChange change, Language language) {
         return withType(
-                pack, declared -> store(declared, new PassportFile(List.of(change), List.of(), List.of()), language));
+                pack,
+                declared -> ProductIdentifier.read(change.subject())
+                        .flatMap(named -> subjects.find(unitOfWork.user().organisation(), named))
+                        .map(subject -> outcome(
+                                store(declared, List.of(new Located(subject, change)), language, ImportRun.DIRECT)))
+                        .orElseGet(() -> new PassportOutcome.NotWritten(List.of(unknown(change.subject())))));
     }
 
     /** Gives a product the pack's invented values. */
@@ -71,65 +77,72 @@ public class WritingPassports {
                         pack, PassportChange.of(gtin, declared.type().example().byId()), Language.ENGLISH));
     }
 
-    /** @param subject as for {@link PassportFile#read} */
-    public PassportOutcome take(String pack, byte[] file, String subject, Language language) {
-        return withType(pack, declared -> {
-            try {
-                return store(declared, PassportFile.read(declared, file, subject), language);
-            } catch (UnreadableTable e) {
-                return new PassportOutcome.NotWritten(
-                        ListOutcome.NotStored.of(e).faults());
-            }
-        });
+    static FieldFault unknown(String subject) {
+        return FieldFault.of("subject", "passports.subject-unknown", subject);
+    }
+
+    private static PassportOutcome outcome(ListOutcome outcome) {
+        return switch (outcome) {
+            case ListOutcome.Stored stored ->
+                new PassportOutcome.Written(
+                        stored.added(), stored.submissions().stream().findFirst());
+            case ListOutcome.NotStored not -> new PassportOutcome.NotWritten(not.faults());
+        };
     }
 
     private PassportOutcome withType(String pack, Function<DeclaredPassport, PassportOutcome> work) {
-        List<DeclaredPassport> named = types().stream()
-                .filter(one -> pack.isEmpty() || one.pack().id().equals(pack))
-                .toList();
-        return named.size() == 1
-                ? work.apply(named.getFirst())
-                : new PassportOutcome.NotWritten(
-                        List.of(FieldFault.of("pack", named.isEmpty() ? "passports.no-pack" : "passports.which-pack")));
+        return type(pack).map(work).orElseGet(() -> new PassportOutcome.NotWritten(List.of(whyNoType(pack))));
     }
 
-    private PassportOutcome store(DeclaredPassport declared, PassportFile file, Language language) {
-        List<Located> located = new ArrayList<>();
-        List<FieldFault> unknown = new ArrayList<>();
-        for (PassportChange change : file.changes()) {
-            ProductIdentifier.read(change.subject())
-                    .flatMap(named -> subjects.find(unitOfWork.user().organisation(), named))
-                    .ifPresentOrElse(
-                            subject -> located.add(new Located(subject, change)),
-                            () -> unknown.add(FieldFault.of("subject", "passports.subject-unknown", change.subject())
-                                    .inLine(change.line())));
-        }
-        located.sort(Comparator.comparing(one -> one.subject().granularity()));
+    Optional<DeclaredPassport> type(String pack) {
+        return Optional.of(types().stream()
+                        .filter(one -> pack.isEmpty() || one.pack().id().equals(pack))
+                        .toList())
+                .filter(named -> named.size() == 1)
+                .map(List::getFirst);
+    }
+
+    FieldFault whyNoType(String pack) {
+        return FieldFault.of(
+                "pack", pack.isEmpty() && types().size() > 1 ? "passports.which-pack" : "passports.no-pack");
+    }
+
+    /** @param located models before lots, and lots before items */
+    ListOutcome store(DeclaredPassport declared, List<Located> located, Language language, ImportRun run) {
         subjects.announce(located.stream().map(Located::subject).toList());
         String party = committer.party();
-        return unitOfWork.inOwnDatabase(session -> {
-            List<FieldFault> faults = new ArrayList<>(unknown);
-            for (String product : lockProducts(session, located)) {
-                versions.packOf(session, product)
-                        .filter(pack -> !pack.equals(declared.pack().id()))
-                        .ifPresent(pack -> faults.add(FieldFault.of("pack", "passports.other-pack", pack)));
-            }
-            VersionPlan plan = new VersionPlan(
-                    declared,
-                    language,
-                    key -> versions.latest(session, List.of(key)).stream().findFirst());
+        return unitOfWork.inOwnDatabase(session -> run.portion(session, () -> {
+            List<FieldFault> faults = new ArrayList<>(otherPacks(session, declared, lockProducts(session, located)));
+            Map<String, PassportVersion> stored = stored(session, located);
+            VersionPlan plan = new VersionPlan(declared, language, key -> Optional.ofNullable(stored.get(key)));
             located.forEach(one -> plan.add(one.subject(), one.change()));
             faults.addAll(plan.faults());
             if (!faults.isEmpty()) {
-                return new PassportOutcome.NotWritten(faults.stream()
-                        .sorted(Comparator.comparingInt(FieldFault::line))
-                        .toList());
+                return new ListOutcome.NotStored(faults);
             }
-            Optional<Long> submission = plan.versions().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(committer.commit(session, party, plan.versions()));
-            return new PassportOutcome.Written(plan.versions().size(), submission, file.notes(), file.unused());
-        });
+            return plan.versions().isEmpty()
+                    ? ListOutcome.Stored.NOTHING
+                    : new ListOutcome.Stored(
+                            List.of(),
+                            plan.versions().size(),
+                            0,
+                            List.of(committer.commit(session, party, plan.versions())));
+        }));
+    }
+
+    List<FieldFault> otherPacks(Session session, DeclaredPassport declared, List<String> products) {
+        return products.stream()
+                .flatMap(product -> versions.packOf(session, product).stream())
+                .filter(pack -> !pack.equals(declared.pack().id()))
+                .map(pack -> FieldFault.of("pack", "passports.other-pack", pack))
+                .toList();
+    }
+
+    /** The newest versions of these subjects, their lots and their models. */
+    Map<String, PassportVersion> stored(Session session, List<Located> located) {
+        return versions.latestByKey(
+                session,
+                located.stream().flatMap(one -> one.subject().keys().stream()).collect(Collectors.toSet()));
     }
 
     /** Before anything is read, so that each version builds on the one before. */

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.registration.RecordFault.Kind;
+import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +18,9 @@ final class CheckingFile {
      *
      * @param deviates whether it deviates from its specification
      */
-    record Good(int row, PartRecord record, boolean deviates) {}
+    record Good(int line, PartRecord record, boolean deviates) {}
 
-    record Result(List<Good> good, List<RecordFault> faults) {}
+    record Result(List<Good> good, List<FieldFault> faults) {}
 
     private final RecordFile file;
     private final Optional<Assignment> assignment;
@@ -28,7 +28,7 @@ final class CheckingFile {
     private final String columns;
     private final Map<String, Integer> firstRow = new HashMap<>();
     private final List<Good> good = new ArrayList<>();
-    private final List<RecordFault> faults = new ArrayList<>();
+    private final List<FieldFault> faults = new ArrayList<>();
 
     CheckingFile(RecordFile file, Optional<Assignment> assignment, Map<Code, IssuedItem> located) {
         this.file = file;
@@ -45,14 +45,14 @@ final class CheckingFile {
 
     Result check() {
         for (int i = 0; i < file.rows().size(); i++) {
-            row(i + 1, file.rows().get(i));
+            row(file.table().line(i + 1), file.rows().get(i));
         }
         return new Result(List.copyOf(good), List.copyOf(faults));
     }
 
     private void row(int number, List<String> row) {
         if (!file.isWhole(row)) {
-            fault(number, "", String.join(",", row), Kind.CELLS, columns);
+            fault(number, "", String.join(",", row), RecordProblem.CELLS, columns);
             return;
         }
         Optional<IssuedItem> item = item(number, file.code(row));
@@ -70,29 +70,29 @@ final class CheckingFile {
     private Optional<IssuedItem> item(int number, String typed) {
         Optional<Code> code = Commissioning.read(typed);
         if (code.isEmpty()) {
-            Kind kind = typed.isEmpty() ? Kind.CODE_MISSING : Kind.CODE_MISTYPED;
+            RecordProblem kind = typed.isEmpty() ? RecordProblem.CODE_MISSING : RecordProblem.CODE_MISTYPED;
             return fault(number, "code", typed, kind, "");
         }
         Integer earlier = firstRow.putIfAbsent(code.get().value(), number);
         if (earlier != null) {
-            return fault(number, "code", typed, Kind.CODE_TWICE, String.valueOf(earlier));
+            return fault(number, "code", typed, RecordProblem.CODE_TWICE, String.valueOf(earlier));
         }
         IssuedItem item = located.get(code.get());
         if (item == null || assignment.isEmpty()) {
-            return fault(number, "code", typed, Kind.CODE_UNKNOWN, "");
+            return fault(number, "code", typed, RecordProblem.CODE_UNKNOWN, "");
         }
         boolean samePart = item.brand().equals(assignment.get().manufacturer())
                 && item.productId().equals(assignment.get().product());
         if (!samePart) {
-            return fault(number, "code", typed, Kind.OTHER_PART, "");
+            return fault(number, "code", typed, RecordProblem.OTHER_PART, "");
         }
         return assignment.get().mayUse(item.ref())
                 ? Optional.of(item)
-                : fault(number, "code", typed, Kind.CODE_UNKNOWN, "");
+                : fault(number, "code", typed, RecordProblem.CODE_UNKNOWN, "");
     }
 
-    private Optional<IssuedItem> fault(int row, String column, String value, Kind kind, String expected) {
-        faults.add(new RecordFault(row, column, value, kind, expected));
+    private Optional<IssuedItem> fault(int row, String column, String value, RecordProblem kind, String expected) {
+        faults.add(kind.fault(row, column, value, expected));
         return Optional.empty();
     }
 }

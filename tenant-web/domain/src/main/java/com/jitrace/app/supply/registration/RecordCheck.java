@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.registration.RecordFault.Kind;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Decimal;
 import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
+import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class RecordCheck {
      *
      * @param record empty when a fault makes it impossible to write the record; deviations alone do not
      */
-    record Result(Optional<PartRecord> record, List<RecordFault> faults) {}
+    record Result(Optional<PartRecord> record, List<FieldFault> faults) {}
 
     private static final Pattern OTHER_BLANKS = Pattern.compile("[\\p{Cc}\\p{Z}&&[^ ]]+");
 
@@ -40,7 +40,7 @@ final class RecordCheck {
     private final String hash;
     private final String product;
     private final int row;
-    private final List<RecordFault> faults = new ArrayList<>();
+    private final List<FieldFault> faults = new ArrayList<>();
 
     RecordCheck(Assignment assignment, int row) {
         this(assignment.specification().specification(), assignment.product(), row);
@@ -69,16 +69,20 @@ final class RecordCheck {
     Result check(String subject, Typed typed, String lot) {
         Measured measured = measured(TypedValues.asSpecified(specification, typed.values()));
         if (lot.length() > PartRecord.SERIAL_CHARACTERS_MAX) {
-            fault("lot", lot, Kind.SERIAL_LONG);
+            fault("lot", lot, RecordProblem.SERIAL_LONG);
         }
         if (typed.serial().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
-            fault("serial", typed.serial(), Kind.SERIAL_LONG);
+            fault("serial", typed.serial(), RecordProblem.SERIAL_LONG);
         }
         if (!typed.certificate().isEmpty() && !SpecificationDocument.isHash(typed.certificate())) {
-            fault("certificate", typed.certificate(), Kind.CERTIFICATE_FORM);
+            fault("certificate", typed.certificate(), RecordProblem.CERTIFICATE_FORM);
         }
         boolean writable = faults.isEmpty();
-        specification.compare(measured).deviations().forEach(one -> faults.add(RecordFault.of(row, one)));
+        specification
+                .compare(measured)
+                .deviations()
+                .forEach(one -> faults.add(
+                        RecordProblem.valueOf(one.kind().name()).fault(row, one.name(), one.found(), one.expected())));
         return new Result(
                 writable
                         ? Optional.of(new PartRecord(
@@ -108,11 +112,11 @@ final class RecordCheck {
             boolean readable = cell.text().length() <= Measured.Value.CHARACTERS_MAX
                     && (cell.unit().isEmpty() || Characteristic.isUnit(cell.unit()));
             if (known.isEmpty()) {
-                fault(name, cell.text(), Kind.UNKNOWN_CHARACTERISTIC);
+                fault(name, cell.text(), RecordProblem.UNKNOWN_CHARACTERISTIC);
             } else if (!readable) {
-                fault(name, cell.text(), Kind.VALUE_FORM);
+                fault(name, cell.text(), RecordProblem.VALUE_FORM);
             } else if (TypedValues.isAmbiguous(specification, name, cell)) {
-                fault(name, cell.text(), Kind.NUMBER_AMBIGUOUS);
+                fault(name, cell.text(), RecordProblem.NUMBER_AMBIGUOUS);
             } else {
                 String text = cell.text().strip();
                 values.put(
@@ -125,8 +129,8 @@ final class RecordCheck {
         return new Measured(values);
     }
 
-    private void fault(String subject, String value, Kind kind) {
-        faults.add(new RecordFault(row, subject, value, kind, ""));
+    private void fault(String subject, String value, RecordProblem kind) {
+        faults.add(kind.fault(row, subject, value, ""));
     }
 
     private Optional<Characteristic> characteristic(String name) {

@@ -1,20 +1,26 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.app.table.Corrections;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Translated;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of records. Its columns are {@code code}, {@code serial}, {@code certificate}, and one for each characteristic by its name; the unit
@@ -33,37 +39,29 @@ record RecordFile(Table table) {
     static final int HEADER_CHARACTERS_MAX = 200;
 
     private static final List<String> FIELDS = List.of("code", "serial", "certificate");
-    private static final Map<String, String> SYNONYMS = Map.of(
-            "编码", "code", "防伪码", "code", "codigo", "code", "codice", "code", "序列号", "serial", "证书", "certificate");
-
-    /** Folded headers for the numbers of lot and piece; a characteristic of the same name goes first. */
-    private static final Map<String, Pattern> NUMBERS = Map.of(
-            "lot", Pattern.compile("(lot|batch|charge|los|lote|lotto)(no|nr|number|id|n?nummer)?|批号|批次号?|生产批号"),
-            "serial", Pattern.compile("serial(no|nr|number)?|sn|serien(nr|nummer)|序列号|出厂编号"));
+    /** A characteristic of the same name goes first. */
+    private static final Map<String, Header> BY_DICTIONARY =
+            Map.of("lot", Header.LOT, "serial", Header.SERIAL, "certificate", Header.CERTIFICATE);
 
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?\\S)\\s*\\[(.+)]");
     private static final TableKind KIND = new TableKind(
             BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
-            name -> FIELDS.contains(Spelling.fold(name)) || SYNONYMS.containsKey(Spelling.fold(name)),
+            Header.CODE.or(Header.SERIAL).or(Header.CERTIFICATE),
             cell -> cell.chars().anyMatch(Character::isDigit)
                     && LabelText.code(cell).isPresent());
 
     static RecordFile read(byte[] bytes) throws UnreadableTable {
         Table table = KIND.read(bytes);
-        Table named = new Table(
-                names(table.header()),
-                table.rows(),
-                table.lines(),
-                table.notes(column -> !table.header().get(column).isEmpty()));
+        Table named = table.withHeader(names(table.header()));
         if (named.header().contains("code") || table.rows().isEmpty()) {
             return of(named);
         }
         int[] withCode = IntStream.range(0, table.header().size())
                 .filter(column -> KIND.isKey().test(Table.cell(table.rows().getFirst(), column)))
                 .toArray();
-        return of(withCode.length == 1 ? new Corrections(Map.of(withCode[0], "code"), List.of()).of(named) : named);
+        return of(withCode.length == 1 ? renamed(named, Map.of(withCode[0], "code")) : named);
     }
 
     /** A table whose headers are in our words. */
@@ -85,33 +83,16 @@ record RecordFile(Table table) {
                 }
             }
         }
-        table.refuseErrors(column -> !names.get(column).isEmpty());
-        return new RecordFile(table);
-    }
 
-    /** Other words count only in a file without "code", since they may be the names of characteristics. */
-    private static List<String> names(List<String> header) {
-        boolean english = header.stream().anyMatch("code"::equalsIgnoreCase);
-        // a brand's export calls the code "serial", as GS1 does
-        Map<String, String> others =
-                english ? Map.of() : header.contains("digital_link") ? Map.of("serial", "code") : SYNONYMS;
-        return header.stream()
-                .map(name -> others.getOrDefault(
-                        Spelling.fold(name),
-                        FIELDS.stream()
-                                .filter(name::equalsIgnoreCase)
-                                .findFirst()
-                                .orElse(name)))
-                .toList();
+        return new RecordFile(table);
     }
 
     /** The file with our words for its columns of lots and serial numbers. */
     RecordFile readAs(Specification specification) {
         Map<Integer, String> renamed = new TreeMap<>();
-        NUMBERS.forEach((field, usual) -> {
+        BY_DICTIONARY.forEach((field, usual) -> {
             int[] columns = IntStream.range(0, header().size())
-                    .filter(column ->
-                            usual.matcher(Spelling.fold(header().get(column))).matches())
+                    .filter(column -> usual.test(header().get(column)))
                     .filter(column -> !TypedValues.isCharacteristic(specification, withoutUnit(header().get(column))))
                     .toArray();
             if (columns.length == 1
@@ -120,21 +101,57 @@ record RecordFile(Table table) {
                 renamed.put(columns[0], field);
             }
         });
-        return renamed.isEmpty() ? this : new RecordFile(new Corrections(renamed, List.of()).of(table));
+        return renamed.isEmpty() ? this : new RecordFile(renamed(table, renamed));
+    }
+
+    /** Another word for the code counts only in a file without "code", since it may be the name of a characteristic. */
+    private static List<String> names(List<String> header) {
+        // a brand's export calls the code "serial", as GS1 does
+        Predicate<String> other = header.contains("digital_link") ? Header.SERIAL : Header.CODE;
+        Predicate<String> code = header.stream().anyMatch("code"::equalsIgnoreCase) ? "code"::equalsIgnoreCase : other;
+        return header.stream()
+                .map(name -> code.test(name)
+                        ? "code"
+                        : FIELDS.stream()
+                                .filter(name::equalsIgnoreCase)
+                                .findFirst()
+                                .orElse(name))
+                .toList();
+    }
+
+    private static Table renamed(Table table, Map<Integer, String> names) {
+        List<String> header = new ArrayList<>(table.header());
+        names.forEach(header::set);
+        Table renamed = table.withHeader(header);
+        for (int column : names.keySet()) {
+            renamed = renamed.with(Sentence.of("table.read-as", table.name(column), header.get(column)));
+        }
+        return renamed;
+    }
+
+    /** Each header is a field too, because the check of a record decides what it means. */
+    List<FileField> fields(List<Characteristic> characteristics) {
+        Map<String, Translated> labels = new LinkedHashMap<>();
+        Stream.of("code", "serial", "lot", "certificate")
+                .forEach(id -> labels.put(id, Translated.of("table.field." + id)));
+        characteristics.forEach(one -> labels.put(
+                withUnit(one.name(), one.unit()),
+                Translated.by(language -> withUnit(one.name(), Characteristic.asDrawn(one.unit())))));
+        header().stream()
+                .filter(name -> !name.isEmpty())
+                .forEach(name -> labels.putIfAbsent(name, new Translated(name, name)));
+        return labels.entrySet().stream()
+                .map(one -> FileField.of(one.getKey(), one.getValue(), List.of(one.getKey()::equals)))
+                .toList();
+    }
+
+    private static String withUnit(String name, String unit) {
+        return unit.isEmpty() ? name : name + " [" + unit + "]";
     }
 
     private static String withoutUnit(String name) {
         Matcher unit = WITH_UNIT.matcher(name);
         return unit.matches() ? unit.group(1) : name;
-    }
-
-    /** Reads a text written by {@link #text}. */
-    static RecordFile parse(String text) {
-        return new RecordFile(Table.parse(text));
-    }
-
-    String text() {
-        return table.text();
     }
 
     List<String> header() {

@@ -14,8 +14,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.Tracing;
-import com.jitrace.app.supply.registration.RecordFault.Kind;
 import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -51,11 +51,11 @@ public class RegisteringParts {
      * @param subject the item's name, or the items of the lot
      * @param commitment of the record, as the chain will have it
      */
-    public record Registered(long submission, String subject, String commitment, List<RecordFault> deviations)
+    public record Registered(long submission, String subject, String commitment, List<FieldFault> deviations)
             implements Outcome {}
 
     /** Nothing was written. */
-    public record NotRegistered(List<RecordFault> faults) implements Outcome {}
+    public record NotRegistered(List<FieldFault> faults) implements Outcome {}
 
     private final Databases databases;
     private final Commissioning commissioning;
@@ -86,7 +86,7 @@ public class RegisteringParts {
         SignedIn who = user.required();
         Optional<Code> code = Commissioning.read(made.code());
         if (code.isEmpty()) {
-            return refused(made.code(), Kind.CODE_MISTYPED);
+            return refused(made.code(), RecordProblem.CODE_MISTYPED);
         }
         IssuedItem item =
                 commissioning.locate(who.organisation(), List.of(code.get())).get(code.get());
@@ -96,18 +96,18 @@ public class RegisteringParts {
                         .find(who.organisation(), item.brand(), item.productId())
                         .filter(found -> found.mayUse(item.ref()));
         if (item == null || assignment.isEmpty()) {
-            return refused(code.get().value(), Kind.CODE_UNKNOWN);
+            return refused(code.get().value(), RecordProblem.CODE_UNKNOWN);
         }
         int most = assignment.get().number().tracing() == Tracing.LOT ? item.batchCount() - item.index() : 1;
         if (made.pieces() < 1 || made.pieces() > most) {
-            return refused(String.valueOf(made.pieces()), Kind.CELLS);
+            return refused(String.valueOf(made.pieces()), RecordProblem.CELLS);
         }
         String subject =
                 item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
         RecordCheck.Result result = new RecordCheck(assignment.get(), 0)
                 .check(subject, typed(made), made.lot().strip());
-        boolean refuse =
-                result.faults().stream().anyMatch(fault -> !fault.kind().isDeviation() || !withDeviations);
+        boolean refuse = result.faults().stream()
+                .anyMatch(fault -> !RecordProblem.of(fault).isDeviation() || !withDeviations);
         return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
     }
 
@@ -116,20 +116,16 @@ public class RegisteringParts {
         return databases.of(who.organisation(), session -> {
             writing.alone(session);
             if (!writing.registered(session, List.of(record)).isEmpty()) {
-                return refused(record.subject(), Kind.REGISTERED_ALREADY);
+                return refused(record.subject(), RecordProblem.REGISTERED_ALREADY);
             }
             Optional<UncoveredRegion> uncovered = commissioning.uncovered(session, assignment.role(), where);
             if (uncovered.isPresent()) {
-                return new NotRegistered(List.of(new RecordFault(
-                        0,
-                        "",
-                        uncovered.get().region(),
-                        Kind.REGION,
-                        uncovered.get().allowedCodes())));
+                return new NotRegistered(List.of(RecordProblem.REGION.fault(
+                        0, "", uncovered.get().region(), uncovered.get().allowedCodes())));
             }
             Optional<WritingRecords.Written> written = writing.write(session, who, assignment, List.of(record), where);
             return written.isEmpty()
-                    ? refused(record.subject(), Kind.CODE_UNKNOWN)
+                    ? refused(record.subject(), RecordProblem.CODE_UNKNOWN)
                     : new Registered(
                             written.get().row(),
                             record.subject(),
@@ -146,8 +142,8 @@ public class RegisteringParts {
         return new RecordCheck.Typed(made.serial().strip(), made.certificate().strip(), cells);
     }
 
-    private static NotRegistered refused(String value, Kind kind) {
-        return new NotRegistered(List.of(new RecordFault(0, "", value, kind, "")));
+    private static NotRegistered refused(String value, RecordProblem kind) {
+        return new NotRegistered(List.of(kind.fault(0, "", value, "")));
     }
 
     /** The index of the first of these parts of which this organisation has no record. */

@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.supply.part.Parts;
-import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +17,7 @@ final class RepeatedSerials {
     private RepeatedSerials() {}
 
     /** @param rows of parts that have no record yet */
-    static List<Sentence> notes(Session session, String product, Table table, List<CheckingFile.Good> rows) {
+    static List<Sentence> notes(Session session, String product, List<CheckingFile.Good> rows) {
         List<CheckingFile.Good> numbered =
                 rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
         Set<String> used = new Parts(session)
@@ -29,7 +28,7 @@ final class RepeatedSerials {
         List<Sentence> notes = new ArrayList<>();
         for (CheckingFile.Good row : numbered) {
             String serial = row.record().serial();
-            int line = table.line(row.row());
+            int line = row.line();
             Integer first = firstLines.putIfAbsent(serial, line);
             if (first != null) {
                 notes.add(Sentence.of("table.serial-twice", line, serial, first));

@@ -32,15 +32,7 @@ class WritingRecords {
     record Written(long row, List<String> commitments) {}
 
     /** Items first…last of a batch. */
-    record Span(String ref, int first, int last) {
-        boolean meets(Span other) {
-            return ref.equals(other.ref) && first <= other.last && other.first <= last;
-        }
-
-        static Span of(PartRecord record) {
-            return new Span(record.ref(), record.first(), record.last());
-        }
-    }
+    record Span(String ref, int first, int last) {}
 
     private final Commissioning commissioning;
     private final QuotaReservation reserving;

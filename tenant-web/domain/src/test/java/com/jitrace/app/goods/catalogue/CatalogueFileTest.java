@@ -1,27 +1,67 @@
 package com.jitrace.app.goods.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.spi.Problem;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CatalogueFileTest {
-    @Test
-    void aGoodFileGivesItsProducts() {
-        CatalogueFile.Content content = read("gtin,name,description\r\n9506000134352,\"Red, dry\",From the slope\r\n");
-        assertThat(content.problems()).isEmpty();
-        assertThat(content.rows()).hasSize(1);
-        assertThat(content.rows().get(0).gtin()).isEqualTo(new Gtin("09506000134352"));
-        assertThat(content.rows().get(0).sheet().name()).isEqualTo("Red, dry");
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestOrganisation BRAND =
+            TestChannel.of("Catalogued wine").brand();
+
+    /** G1, G2 and G3 stand for new GTINs of the brand. */
+    private static FileCheck read(String text) {
+        String own = Pattern.compile("G(\\d)")
+                .matcher(text)
+                .replaceAll(mark -> BRAND.gtin(4_100 + Integer.parseInt(mark.group(1))));
+        return BRAND.as(
+                Role.BRAND_USER,
+                () -> APPLICATION
+                        .the(ImportingAtOnce.class)
+                        .dryRun(
+                                new ImportingAtOnce.FileRequest(CatalogueImporter.KIND, ImportOptions.NONE, List.of()),
+                                own.getBytes(StandardCharsets.UTF_8),
+                                new FileCheck.Window(0, 10)));
     }
 
-    @Test
-    void aByteOrderMarkAndOtherCapitalsAreForgiven() {
-        assertThat(read("\uFEFFGTIN,Name\n9506000134352,Wine\n").rows()).hasSize(1);
+    private static List<String> products(FileCheck check) {
+        assertThat(check.faults()).isEmpty();
+        return check.shown().stream()
+                .map(row -> row.change().values().stream()
+                        .map(value -> value.after().english())
+                        .collect(Collectors.joining("|", row.line() + " ", "")))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\uFEFFGTIN,Name,Description",
+                "商品条码,品名,描述",
+                "EAN,Artikelname,Beschreibung",
+                "Code-barres,Désignation,Descriptif",
+                "Código de barras,Nombre,Descripción"
+            })
+    void aGoodFileGivesItsProducts(String header) {
+        assertThat(products(read(header + "\r\nG1,\"Red, dry\",From the slope\r\n")))
+                .containsExactly("2 Red, dry|From the slope");
     }
 
     @ParameterizedTest
@@ -29,53 +69,60 @@ class CatalogueFileTest {
             delimiter = '|',
             value = {
                 "gtin,name%9506000134353,Wine%|2|gtin|import.not-a-gtin",
-                "gtin,name%9506000134352,Wine%9506000134352,Again%|3|gtin|import.gtin-twice",
-                "gtin,name%9506000134352,%|2|name|import.name-length",
+                "gtin,name%G1,Wine%G1,Again%|3|gtin|import.gtin-twice",
+                "gtin,name%G1,%|2|name|import.name-length",
                 "gtin,name%9.506E+12,Wine%|2|gtin|import.gtin-shortened",
-                "gtin,name,Nom%9506000134352,Wine,Vin%|0|''|table.column-twice",
+                "gtin,name,Nom%G1,Wine,Vin%|0|''|table.column-twice",
                 "name%Wine%|0|gtin|import.column-missing",
-                "gtin,name%9506000134352,Wine,more%|2|''|import.wrong-number-of-cells"
+                "gtin,name%G1,#N/A%|0|''|table.error-cell",
+                "gtin,name,Status%G1,Wine,discontinued%|0|''|table.column-unclear",
+                "gtin,name,vine.alcohol%G1,Wine,12%|2|vine|attribute.unknown",
+                "gtin,name%G1,Wine,more%|2|''|list.cells"
             })
-    void everyFaultIsNamedWithItsRowAndColumn(String file, int row, String column, String code) {
-        CatalogueFile.Content content = read(file.replace('%', '\n'));
-        assertThat(content.problems()).hasSize(1);
-        assertThat(content.problems().get(0).row()).isEqualTo(row);
-        assertThat(content.problems().get(0).column()).isEqualTo(column);
-        assertThat(content.problems().get(0).code()).isEqualTo(code);
-    }
-
-    @Test
-    void whatAPackFindsWrongIsAProblemOfTheRow() {
-        CatalogueFile.Content content = CatalogueFile.read(
-                "gtin,name,wine.alcohol\n9506000134352,Wine,140\n".getBytes(StandardCharsets.UTF_8),
-                attributes -> List.of(new Problem("wine.alcohol", "attribute.too-large", List.of("100"))),
-                (column, cell) -> cell);
-        assertThat(content.problems())
-                .containsExactly(new RowProblem(2, "wine.alcohol", "140", "attribute.too-large", List.of("100")));
+    void everyFaultIsNamedWithItsRowAndColumn(String file, int line, String field, String code) {
+        assertThat(read(file.replace('%', '\n')).faults())
+                .extracting(FieldFault::line, FieldFault::field, FieldFault::code)
+                .containsExactly(tuple(line, field, code));
     }
 
     @Test
     void aFileWithTooManyRowsIsRefusedAsAWhole() {
-        StringBuilder file = new StringBuilder("gtin,name\n");
-        for (int i = 0; i <= CatalogueFile.ROWS_MAX; i++) {
-            file.append(gtin(i)).append(",Wine\n");
-        }
-        assertThat(read(file.toString()).problems())
-                .extracting(RowProblem::code)
-                .containsExactly("import.too-many-rows");
+        assertThat(read("gtin,name\n" + "1,Wine\n".repeat(CatalogueFile.ROWS_MAX + 1))
+                        .faults())
+                .extracting(FieldFault::code)
+                .containsExactly("table.too-many-rows");
     }
 
-    private static String gtin(int number) {
-        String body = String.format("0950600%06d", number);
-        int sum = 0;
-        for (int i = 0; i < 13; i++) {
-            sum += (body.charAt(i) - '0') * (i % 2 == 0 ? 3 : 1);
-        }
-        return body + (10 - sum % 10) % 10;
+    @Test
+    void variantsOfShopifyGetTheirProductsWordsWithoutHtml() {
+        FileCheck check = read("""
+                Handle,Title,Body (HTML),Option1 Name,Option1 Value,Variant Barcode,Image Src,Status
+                red,Valley red,<p>Aged in <b>oak</b> &amp; steel</p><ul><li>dry</li></ul><script>x()</script>,Size,750 ml,'G1,a.jpg,active
+                red,,,,1.5 l,'G2,,
+                red,,,,,,b.jpg,
+                white,Hill white,,Title,Default Title,G3,,draft
+                """);
+        assertThat(products(check))
+                .containsExactly(
+                        "2 Valley red, 750 ml|Aged in oak & steel\ndry",
+                        "3 Valley red, 1.5 l|Aged in oak & steel\ndry",
+                        "5 Hill white");
+        assertThat(check.notes()).contains(Sentence.of("table.shop-left-out", 1));
     }
 
-    private static CatalogueFile.Content read(String text) {
-        return CatalogueFile.read(
-                text.getBytes(StandardCharsets.UTF_8), attributes -> List.of(), (column, cell) -> cell);
+    @Test
+    void aParentOfWooCommerceIsLeftOut() {
+        assertThat(products(read("""
+                ID,Type,"GTIN, UPC, EAN, or ISBN",Name,Description
+                10,variable,,Valley red,All sizes
+                11,variation,G1,Valley red - 750 ml,Dry\\nAged
+                """))).containsExactly("3 Valley red - 750 ml|Dry\nAged");
+    }
+
+    @Test
+    void inAnotherCatalogueTagsStayWithANote() {
+        FileCheck check = read("gtin,name,title,description\nG1,Red,Other,<p>Dry</p>\n");
+        assertThat(products(check)).containsExactly("2 Red|<p>Dry</p>");
+        assertThat(check.notes()).contains(Sentence.of("table.tags", 2));
     }
 }

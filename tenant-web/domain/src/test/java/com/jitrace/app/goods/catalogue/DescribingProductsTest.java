@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DescribingProductsTest {
@@ -15,7 +14,7 @@ class DescribingProductsTest {
     private final DescribingProducts describing = APPLICATION.the(DescribingProducts.class);
 
     @Test
-    void whatAFileHasNoColumnForStaysAndAnEmptyCellEmptiesIt() {
+    void whatAFileHasNoColumnForOrLeavesEmptyStays() {
         String gtin = WINERY.gtin(4_000);
         take("gtin,name,description\n" + gtin + ",Riesling,Dry\n");
         take("gtin,name\n" + gtin + ",Riesling 2026\n");
@@ -26,15 +25,14 @@ class DescribingProductsTest {
                 .as("an empty column says nothing")
                 .isEqualTo("Dry");
         take("gtin,name,description\n" + gtin + ",Riesling 2026,\n" + WINERY.gtin(4_001) + ",Kerner,Sweet\n");
-        assertThat(stored(gtin).description()).isEmpty();
+        assertThat(stored(gtin).description()).isEqualTo("Dry");
     }
 
     @Test
     void attributesWithoutAColumnStayToo() {
         ProductData stored = ProductData.of("Riesling", "Dry", Map.of("wine.vintage", "2025", "wine.x", "1"));
-        ProductData read = ProductData.of("Riesling", "", Map.of());
-        assertThat(read.withTheRestOf(stored, Set.of("gtin", "name", "wine.x")).attributes())
-                .isEqualTo(Map.of("wine.vintage", "2025"));
+        ProductData read = ProductData.of("Riesling", "", Map.of("wine.x", "2"));
+        assertThat(read.withTheRestOf(stored).attributes()).isEqualTo(Map.of("wine.vintage", "2025", "wine.x", "2"));
     }
 
     private void take(String csv) {

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -38,7 +39,7 @@ class ProductDataTest {
                         .toList());
 
         assertThat(form.problems(attributes -> List.of()))
-                .extracting(RowProblem::value)
+                .extracting(FieldFault::value)
                 .containsExactly("XX");
         assertThat(form.sheet(Map.of(), Map.of()).vendors())
                 .extracting(ProductData.Vendor::region)
@@ -62,13 +63,12 @@ class ProductDataTest {
 
     @Test
     void aCatalogueFileChangesTheWordsAndKeepsTheRest() {
-        ProductData next = ProductData.of("Estate Red 2020", "", Map.of())
-                .withTheRestOf(FULL, FULL.attributes().keySet());
+        ProductData next = ProductData.of("Estate Red 2020", "", Map.of()).withTheRestOf(FULL);
         assertThat(next.name()).isEqualTo("Estate Red 2020");
         assertThat(next.vendors()).isEqualTo(FULL.vendors());
         assertThat(next.links()).isEqualTo(FULL.links());
         assertThat(next.media()).isEqualTo(FULL.media());
-        assertThat(next.attributes()).isEmpty();
+        assertThat(next.attributes()).isEqualTo(FULL.attributes());
     }
 
     @Test
@@ -108,7 +108,7 @@ class ProductDataTest {
                         new ProductForm.Media("ab".repeat(32), " ", "en"),
                         new ProductForm.Media("ab", "A title", "english words")));
         assertThat(draft.problems(values -> List.of()))
-                .extracting(problem -> problem.column() + " " + problem.code())
+                .extracting(problem -> problem.field() + " " + problem.code())
                 .containsExactly(
                         "gtin import.not-a-gtin",
                         "name import.name-length",

@@ -6,10 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -28,12 +35,12 @@ class ImportCheckTest {
 
     @Test
     void aGoodFileHasNoFault() {
-        ImportCheck.Result result = check("sell", "Code,Region,City\n" + code(0) + ",de-hh,Hamburg\n");
+        Checked result = check("sell", "Code,Region,City\n" + code(0) + ",de-hh,Hamburg\n");
         assertThat(result.faults()).isEmpty();
         assertThat(result.good()).singleElement().satisfies(row -> {
             assertThat(((Selection.Found) row.goods()).items().getFirst().index())
                     .isZero();
-            assertThat(row.at().orElseThrow()).isEqualTo(NOW);
+            assertThat(row.at()).isEmpty();
         });
     }
 
@@ -61,8 +68,8 @@ class ImportCheckTest {
                         "4 code CODE_TWICE 1",
                         "5 region REGION_UNKNOWN DE-HH",
                         "6 city CITY_TOO_LONG " + "x".repeat(80),
-                        "7 time TIME_FORM ",
-                        "8 time TIME_WINDOW ",
+                        "7 at TIME_FORM ",
+                        "8 at TIME_WINDOW ",
                         "9  CELLS code,region,city,time",
                         "10 code CODE_MISSING ",
                         "11 region REGION_MISSING ");
@@ -86,29 +93,19 @@ class ImportCheckTest {
     }
 
     @Test
-    void aCellThatIsMendedIsReadAnew() {
-        ImportFile file = file("code,region\n" + code(0) + ",Q\n");
-        ImportFile mended = file.mended(1, ImportFile.Field.REGION, "DE-HH");
-        assertThat(check("sell", mended.table().text()).faults()).isEmpty();
-        assertThat(file.with(Map.of(ImportFile.Field.CODE, 1)).column(ImportFile.Field.CODE))
-                .isEqualTo("region");
-    }
-
-    @Test
     void whatIsNoTableIsNotReadAndTheCauseIsNamed() {
         Map.of(
                         "",
-                        "table.empty",
-                        "code\n",
                         "table.empty",
                         "code,region\n\"open",
                         "table.quote [2]",
                         code(0) + "\n" + code(1),
                         "table.no-header [1]",
-                        "code\n" + "x\n".repeat(ImportFile.ROWS_MAX + 1),
-                        "table.too-many-rows [10000]")
+                        "code\n" + "x\n".repeat(MovementColumns.ROWS_MAX + 1),
+                        "table.too-many-rows [100000]")
                 .forEach((text, cause) -> assertThatThrownBy(() -> file(text)).hasMessageContaining(cause));
-        assertThat(file("code\n" + "x\n".repeat(ImportFile.ROWS_MAX)).rows()).hasSize(ImportFile.ROWS_MAX);
+        assertThat(file("code\n" + "x\n".repeat(MovementColumns.ROWS_MAX)).rows())
+                .hasSize(MovementColumns.ROWS_MAX);
     }
 
     @Test
@@ -118,6 +115,7 @@ class ImportCheckTest {
                 "编码,地区,城市,时间\n%s,黑森,Kassel,2026年9月20日 下午6:00",
                 "防伪码,省份,城市,销售时间\n%s,黑森,Kassel,2026-09-20 18:00",
                 "item,gtin,serial,digital_link,city,Date sold\n0,1,%s,x,Kassel,9/20/26 6:00 PM",
+                "code,state,city,country,time\n%s,HE,Kassel,Germany,2026-09-20 18:00",
                 "code,city,time\n%s,Kassel,46285.75")) {
             assertThat(check("sell", text.formatted(code(0))).good())
                     .as(text)
@@ -129,9 +127,9 @@ class ImportCheckTest {
         }
     }
 
-    private static ImportFile file(String text) {
+    private static Table file(String text) {
         try {
-            return ImportFile.read(text.getBytes(StandardCharsets.UTF_8), ZoneId.of("Europe/Berlin"));
+            return MovementColumns.KIND.read(text.getBytes(StandardCharsets.UTF_8));
         } catch (UnreadableTable e) {
             throw new IllegalArgumentException(e);
         }
@@ -145,13 +143,20 @@ class ImportCheckTest {
 
     private static List<String> faults(String act, String... lines) {
         return check(act, String.join("\n", lines)).faults().stream()
-                .map(f -> f.row() + " " + f.column() + " " + f.problem() + " " + f.suggestion())
+                .map(f -> (f.line() - 1) + " " + f.field() + " " + f.code() + " " + f.suggestion())
                 .toList();
     }
 
-    private static ImportCheck.Result check(String act, String text) {
-        return new ImportCheck(file(text), act, NOW, new Issued(), (goods, name) -> Optional.empty())
-                .check(new ValueColumns(Map.of()));
+    private record Checked(List<Step> good, List<FieldFault> faults) {}
+
+    private static Checked check(String act, String text) {
+        ImportOptions options = MovementImporter.options(act, ZoneId.of("Europe/Berlin"));
+        Table table = file(text);
+        FileCheck check = FileCheck.of(
+                new FieldFile(table, MovementColumns.of(MovementImporter.act(options), table), ColumnChoices.NONE),
+                options);
+        return new Checked(
+                new ImportCheck(check, NOW, new Issued(), (goods, name) -> Optional.empty()).steps(), check.faults());
     }
 
     private static String code(int index) {

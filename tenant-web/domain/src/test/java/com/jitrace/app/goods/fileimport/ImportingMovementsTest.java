@@ -20,9 +20,11 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -47,14 +49,16 @@ class ImportingMovementsTest {
     private final ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
     private final RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
 
-    private ImportingMovements.DryRun read(String act, String text) {
-        return (ImportingMovements.DryRun) importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC);
+    private ImportOutcome.Preview read(String act, String text) {
+        return (ImportOutcome.Preview) importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC);
     }
 
     private int recorded(String act, String text) {
-        ImportingMovements.DryRun run = read(act, text);
-        assertThat(run.faults()).isEmpty();
-        return ((ImportingMovements.Receipt) importing.commit(run.id(), false)).items();
+        ImportOutcome.Preview run = read(act, text);
+        assertThat(run.check().faults()).isEmpty();
+        return ((ImportOutcome.Receipt) importing.commit(run.file().id(), false))
+                .file()
+                .recorded();
     }
 
     private static String status(TestChannel wine, String ref, int index) {
@@ -92,10 +96,15 @@ class ImportingMovementsTest {
         assertThat(wine.asShop(() -> recorded("receive", file))).isEqualTo(12);
         APPLICATION.settle();
         String sale = "code,region\n" + one + ",DE-HH\n";
-        ImportingMovements.DryRun twice = wine.asShop(() -> read("sell", sale + wine.code(1) + ",DE-HH"));
-        assertThat(twice.faults()).extracting(RowFault::code).containsExactly("SOLD");
-        ImportingMovements.DryRun single = wine.asShop(() -> read("sell", "code,region\n" + wine.code(1) + ",DE-HH"));
-        assertThat(single.preview().notes()).contains(Sentence.of("table.opened", one));
+        assertThat(wine.asShop(() -> read("sell", sale + wine.code(1) + ",DE-HH"))
+                        .check()
+                        .faults())
+                .extracting(FieldFault::code)
+                .containsExactly("SOLD");
+        assertThat(wine.asShop(() -> read("sell", "code,region\n" + wine.code(1) + ",DE-HH"))
+                        .check()
+                        .notes())
+                .contains(Sentence.of("table.opened", one));
         assertThat(wine.asShop(() -> recorded("sell", sale))).isEqualTo(6);
         wine.sell(new Selection.Codes(List.of(other, wine.code(7))));
         assertThat(List.of(0, 5, 6, 11, 12))
@@ -150,8 +159,10 @@ class ImportingMovementsTest {
                                 new SellGoods(new Selection.Codes(List.of(swapped)), TestChannel.LYON)))
                         .toString())
                 .contains("capture.keyboard");
-        assertThat(wine.asBrand(() -> read("release", "code\n" + swapped)).faults())
-                .extracting(RowFault::textKey)
+        assertThat(wine.asBrand(() -> read("release", "code\n" + swapped))
+                        .check()
+                        .faults())
+                .extracting(fault -> fault.why().key())
                 .containsExactly("capture.keyboard");
     }
 
@@ -176,20 +187,19 @@ class ImportingMovementsTest {
         TestChannel.certified(wine.asBrand(
                 () -> movements.record(new ShipGoods(wine.items(0, 1), north.party(wine.brand()), Optional.empty()))));
 
-        ImportingMovements.DryRun run = north.as(
+        ImportOutcome.Preview run = north.as(
                 Role.DISTRIBUTOR,
                 () -> read("receive", "code,region\n" + wine.code(0) + ",US-NY\n" + wine.code(1) + ","));
 
-        assertThat(run.faults())
-                .extracting(RowFault::column, RowFault::value, RowFault::code)
+        assertThat(run.check().faults())
+                .extracting(FieldFault::field, FieldFault::value, FieldFault::code)
                 .containsExactly(tuple("region", "US-NY", "AUTH_REGION"), tuple("region", "", "AUTH_REGION"));
-        assertThat(sentence(run.faults().getFirst(), run.file()))
+        assertThat(sentence(run.check().faults().getFirst()))
                 .contains("does not cover this region", "Germany; Denmark");
-        assertThat(sentence(run.faults().getLast(), run.file())).contains("A region is needed", "Germany; Denmark");
-        ImportingMovements.Outcome mended = north.as(
-                Role.DISTRIBUTOR,
-                () -> importing.mend(run.id(), List.of(new ImportingMovements.Cell(1, "region", "DE-HH"))));
-        assertThat(((ImportingMovements.DryRun) mended).good()).isEqualTo(1);
+        assertThat(sentence(run.check().faults().getLast())).contains("A region is needed", "Germany; Denmark");
+        ImportOutcome mended =
+                north.as(Role.DISTRIBUTOR, () -> importing.mend(run.file().id(), 1, "region", "DE-HH"));
+        assertThat(((ImportOutcome.Preview) mended).check().rowsToRecord()).isEqualTo(1);
     }
 
     @Test
@@ -197,14 +207,14 @@ class ImportingMovementsTest {
         TestChannel wine = TestChannel.of("Wine with faults");
         String file = "code,region,time\n%1$s,DE-HH,\n%1$s,DE-HH,\n%2$s,DE-HH,\n%3$s,DE-HH,yesterday"
                 .formatted(wine.code(0), wine.code(1).substring(0, 15), wine.code(2));
-        String id = wine.asBrand(() -> read("sell", file)).id();
+        String id = wine.asBrand(() -> read("sell", file)).file().id();
 
         wine.asBrand(() -> importing.commit(id, true));
         APPLICATION.settle();
 
-        assertThat(((ImportingMovements.Receipt) wine.asBrand(() -> importing.look(id))).leftOut())
+        assertThat(((ImportOutcome.Receipt) wine.asBrand(() -> importing.look(id))).leftOut())
                 .containsExactly(3, 4, 5);
-        assertThat(wine.asBrand(() -> importing.badRows(id, ImportingMovementsTest::sentence))
+        assertThat(wine.asBrand(() -> importing.badRows(id))
                         .orElseThrow()
                         .lines()
                         .skip(1))
@@ -214,8 +224,8 @@ class ImportingMovementsTest {
                         row -> assertThat(row).contains("YYYY-MM-DD hh:mm"));
     }
 
-    private static String sentence(RowFault fault, ImportFile file) {
-        return fault.sentence(Texts.in(Language.ENGLISH), file, party -> party);
+    private static String sentence(FieldFault fault) {
+        return fault.why().in(Texts.in(Language.ENGLISH));
     }
 
     private static String swapped(String code) {

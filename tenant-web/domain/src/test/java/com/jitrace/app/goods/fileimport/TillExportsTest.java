@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.nio.charset.StandardCharsets;
@@ -30,18 +32,18 @@ class TillExportsTest {
                 "Type,code,Qty,Amount,Region\nSale,%s,1,24.90,DE-HH\n,%s,-1,,DE-HH\nRefund,%s,1,,DE-HH\n,%s,1,(24.90),DE-HH\n,%s,0,0,DE-HH"
                         .formatted(IntStream.range(0, 5).mapToObj(wine::code).toArray());
 
-        ImportingMovements.DryRun sales = read("sell", file);
-        assertThat(sales.faults())
-                .extracting(RowFault::row, RowFault::column, RowFault::code)
+        ImportOutcome.Preview sales = read("sell", file);
+        assertThat(sales.check().faults())
+                .extracting(fault -> fault.line() - 1, FieldFault::field, FieldFault::code)
                 .containsExactly(
-                        tuple(2, "Qty", "NO_SALE"),
-                        tuple(3, "Type", "NO_SALE"),
-                        tuple(4, "Amount", "NO_SALE"),
-                        tuple(5, "Qty", "NO_SALE"));
+                        tuple(2, "quantity", "NO_SALE"),
+                        tuple(3, "type", "NO_SALE"),
+                        tuple(4, "amount", "NO_SALE"),
+                        tuple(5, "quantity", "NO_SALE"));
         commit(sales);
 
-        assertThat(read("return", file).faults())
-                .extracting(RowFault::row, RowFault::code)
+        assertThat(read("return", file).check().faults())
+                .extracting(fault -> fault.line() - 1, FieldFault::code)
                 .contains(tuple(1, "NO_RETURN"), tuple(2, "NOT_SOLD"));
     }
 
@@ -53,51 +55,53 @@ class TillExportsTest {
         TestChannel.certified(wine.asBrand(
                 () -> movements.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
-        ImportingMovements.DryRun cumulative =
-                read("sell", first + wine.code(1) + ",DE-HH," + Instant.ofEpochMilli(sold));
-        assertThat(cumulative.faults())
-                .extracting(RowFault::row, RowFault::code)
+        ImportOutcome.Preview cumulative = read("sell", first + wine.code(1) + ",DE-HH," + Instant.ofEpochMilli(sold));
+        assertThat(cumulative.check().faults())
+                .extracting(fault -> fault.line() - 1, FieldFault::code)
                 .containsExactly(tuple(1, "RETURNED_LATER"));
         assertThat(wine.asBrand(() -> movements.record(
                                 new SellGoods(wine.items(0, 1), TestChannel.HAMBURG, Optional.of(sold))))
                         .toString())
                 .contains("capture.returned-later", wine.ref() + "/0,");
-        assertThat(read("sell", "code,region\n" + wine.code(0) + ",DE-HH").faults())
+        assertThat(read("sell", "code,region\n" + wine.code(0) + ",DE-HH")
+                        .check()
+                        .faults())
                 .isEmpty();
     }
 
     @Test
     void aFileThatWasRecordedSaysSoWhenItsGoodsHaveComeBack() {
         String file = "code,region\n" + wine.code(0) + ",DE-HH\n";
-        ImportingMovements.Receipt first = commit(read("sell", file));
+        ImportOutcome.Receipt first = commit(read("sell", file));
         TestChannel.certified(wine.asBrand(
                 () -> movements.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
-        ImportingMovements.DryRun again = read("sell", file);
+        ImportOutcome.Preview again = read("sell", file);
 
-        assertThat(again.good()).isZero();
-        assertThat(again.faults()).extracting(RowFault::code).containsExactly("SENT_BEFORE");
-        assertThat(commit(again).submissions())
+        assertThat(again.check().rowsToRecord()).isZero();
+        assertThat(again.check().faults()).extracting(FieldFault::code).containsExactly("SENT_BEFORE");
+        assertThat(commit(again).file().submissions())
                 .as("a program that repeats itself")
-                .isEqualTo(first.submissions());
+                .isEqualTo(first.file().submissions());
     }
 
     @Test
     void anSsccThatASpreadsheetHasCutIsNamed() {
         assertThat(read("receive", "sscc,region\n395060006124076000,DE-HH\n3.95060E+17,DE-HH")
+                        .check()
                         .faults())
-                .extracting(RowFault::textKey)
+                .extracting(fault -> fault.why().key())
                 .containsExactly("movements.sscc-cut", "movements.sscc-cut");
     }
 
-    private ImportingMovements.DryRun read(String act, String text) {
-        return (ImportingMovements.DryRun)
+    private ImportOutcome.Preview read(String act, String text) {
+        return (ImportOutcome.Preview)
                 wine.asBrand(() -> importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC));
     }
 
-    private ImportingMovements.Receipt commit(ImportingMovements.DryRun run) {
-        ImportingMovements.Receipt receipt =
-                (ImportingMovements.Receipt) wine.asBrand(() -> importing.commit(run.id(), true));
+    private ImportOutcome.Receipt commit(ImportOutcome.Preview run) {
+        ImportOutcome.Receipt receipt = (ImportOutcome.Receipt)
+                wine.asBrand(() -> importing.commit(run.file().id(), true));
         APPLICATION.settle();
         return receipt;
     }

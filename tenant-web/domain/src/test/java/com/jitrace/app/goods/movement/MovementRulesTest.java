@@ -18,6 +18,7 @@ import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.assembly.AssemblingItems;
@@ -29,6 +30,7 @@ import com.jitrace.app.supply.receiving.ClearingGates;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -125,19 +127,20 @@ class MovementRulesTest {
         TestChannel wine = TestChannel.of("Listed wine");
         ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
         byte[] bytes = ("code,region\n" + wine.code(0) + ",FR-ARA\n").getBytes(StandardCharsets.UTF_8);
-        ImportingMovements.DryRun run = (ImportingMovements.DryRun)
+        ImportOutcome.Preview run = (ImportOutcome.Preview)
                 RULE.refusing(() -> wine.asBrand(() -> importing.read("sell", bytes, ZoneOffset.UTC)));
-        Supplier<ImportingMovements.Outcome> commit = () -> wine.asBrand(() -> importing.commit(run.id(), true));
+        Supplier<ImportOutcome> commit =
+                () -> wine.asBrand(() -> importing.commit(run.file().id(), true));
         Supplier<Recorded> fill = () -> wine.asBrand(() -> MOVEMENTS.record(
                 new FillCases(wine.items(6, 17), 6, true, (brand, count) -> List.of(), Optional.empty())));
 
-        assertThat(run.faults())
-                .extracting(fault -> fault.sentence(ENGLISH, run.file(), party -> party))
+        assertThat(run.check().faults())
+                .extracting(fault -> fault.why().in(ENGLISH))
                 .containsExactly(SENTENCE);
         assertThat(refused(wine.brand(), "PLAIN sell [1]", commit))
-                .isEqualTo(new ImportingMovements.NotTaken("movements.nothing"));
+                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "movements.nothing")));
         assertThat(refused(wine.brand(), "PLAIN pack [12]", fill)).isEqualTo(NOT_RECORDED);
-        assertThat(commit.get()).isInstanceOf(ImportingMovements.Receipt.class);
+        assertThat(commit.get()).isInstanceOf(ImportOutcome.Receipt.class);
         TestChannel.certified(fill.get());
     }
 

@@ -40,22 +40,23 @@ class SweepingTest {
                         List.of(ACCOUNT, "old", "", "", daysAgo(366)),
                         List.of(ACCOUNT, "young", "", "", daysAgo(300))));
         String file =
-                "movement_import (act, file_hash, content, columns_chosen, submissions, created_by, id, created_at";
+                "file_import (kind, options, file_hash, content, columns_chosen, submissions, created_by, id, created_at";
         insert(
                 file + ")",
                 List.of(
-                        List.of("sell", "", "", "", "", ACCOUNT, "old", daysAgo(31)),
-                        List.of("sell", "", "", "", "", ACCOUNT, "young", daysAgo(20))));
+                        List.of("movements", "{}", "", "", "", "", ACCOUNT, "old", daysAgo(31)),
+                        List.of("movements", "{}", "", "", "", "", ACCOUNT, "young", daysAgo(20))));
         insert(
                 file + ", commit_key)",
-                List.of(List.of("sell", "", "", "", "", ACCOUNT, "recorded", daysAgo(900), "sell:1")));
+                List.of(List.of("movements", "{}", "", "", "", "", ACCOUNT, "recorded", daysAgo(900), "sell:1")));
         assertThat(dueAt()).isLessThan(now);
 
         chore.run(organisation);
 
         assertThat(texts("SELECT idem_key FROM idempotency")).containsExactly("key0");
         assertThat(texts("SELECT kind FROM notice")).containsExactly("young");
-        assertThat(texts("SELECT id FROM movement_import")).containsExactlyInAnyOrder("young", "recorded");
+        assertThat(texts("SELECT id FROM file_import WHERE kind = 'movements'"))
+                .containsExactlyInAnyOrder("young", "recorded");
         assertThat(dueAt()).isBetween(daysAgo(-1), daysAgo(-2));
     }
 
@@ -69,8 +70,8 @@ class SweepingTest {
                         List.of("", "", "", ACCOUNT, "", 1, "DONE", "ofFile", daysAgo(900)),
                         List.of("", "", "", ACCOUNT, "", 1, "WAITING", "waiting", 0)));
         insert(
-                "part_import (id, product_id, file_hash, content, submissions, created_by, created_at, commit_key, job_id)",
-                List.of(List.of("file", "", "", "", "", ACCOUNT, 1, "key", "ofFile")));
+                "file_import (id, kind, options, columns_chosen, file_hash, content, submissions, created_by, created_at, commit_key, job_id)",
+                List.of(List.of("file", "part.records", "{}", "", "", "", "", ACCOUNT, 1, "key", "ofFile")));
         insert(
                 "code_link (job_id, created_by, created_at, token_hash, expires_at)",
                 List.of(List.of("", ACCOUNT, 1, "old", daysAgo(31)), List.of("", ACCOUNT, 1, "young", daysAgo(29))));

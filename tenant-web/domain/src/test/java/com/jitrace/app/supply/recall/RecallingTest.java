@@ -14,6 +14,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -44,8 +45,9 @@ class RecallingTest {
                 .formatted(wine.code(63), magnum.code(60), magnum.code(61), magnum.code(62), magnum.code(63));
         ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
         wine.asBrand(() -> importing.commit(
-                ((ImportingMovements.DryRun)
+                ((ImportOutcome.Preview)
                                 importing.read("release", file.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC))
+                        .file()
                         .id(),
                 false));
         APPLICATION.settle();

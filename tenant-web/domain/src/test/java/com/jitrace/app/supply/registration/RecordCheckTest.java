@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.SomeParts;
 import com.jitrace.app.supply.registration.RecordCheck.Cell;
-import com.jitrace.app.supply.registration.RecordFault.Kind;
 import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
@@ -61,8 +60,8 @@ class RecordCheckTest {
         assertThat(new RecordCheck(power, SomeParts.PRODUCT, 1)
                         .check("ABCDE/17", new RecordCheck.Typed("", "", Map.of("power", new Cell("5", "MW"))))
                         .faults())
-                .extracting(RecordFault::kind)
-                .containsExactly(Kind.WRONG_UNIT);
+                .extracting(RecordProblem::of)
+                .containsExactly(RecordProblem.WRONG_UNIT);
     }
 
     @Test
@@ -95,7 +94,7 @@ class RecordCheckTest {
     void aDeviationIsToldAndCanStillBeWritten() {
         RecordCheck.Result result = check("S-1", "", cells("10.2"));
         assertThat(result.faults())
-                .containsExactly(new RecordFault(3, "length", "10.2 mm", Kind.OUT_OF_TOLERANCE, "10.0 -0.05 +0.1 mm"));
+                .containsExactly(RecordProblem.OUT_OF_TOLERANCE.fault(3, "length", "10.2 mm", "10.0 -0.05 +0.1 mm"));
         assertThat(result.record()).isPresent();
     }
 
@@ -105,14 +104,14 @@ class RecordCheckTest {
         assertThat(check("", "no hash", cells("10")).record()).isEmpty();
         RecordCheck.Result unknown = check("", "", Map.of("colour", new Cell("red", "")));
         assertThat(unknown.record()).isEmpty();
-        assertThat(unknown.faults()).extracting(RecordFault::kind).contains(Kind.UNKNOWN_CHARACTERISTIC);
+        assertThat(unknown.faults()).extracting(RecordProblem::of).contains(RecordProblem.UNKNOWN_CHARACTERISTIC);
     }
 
     @Test
     void aBlankCellIsAValueThatIsNotGiven() {
         assertThat(check("", "", cells(" ")).faults())
-                .extracting(RecordFault::kind)
-                .containsExactly(Kind.MISSING);
+                .extracting(RecordProblem::of)
+                .containsExactly(RecordProblem.MISSING);
     }
 
     @Test
@@ -143,7 +142,7 @@ class RecordCheckTest {
                         "0;0;10|–||MISSING"
             })
     void aBoundFitsWhenAllThatItAllowsDoesAndADashIsNoValue(
-            String limits, String typed, @Nullable String recorded, @Nullable Kind fault) {
+            String limits, String typed, @Nullable String recorded, @Nullable RecordProblem fault) {
         String[] limit = limits.split(";", -1);
         Specification moisture = new Specification(
                 List.of(SomeParts.number("moisture", "%", limit[0], limit[1], limit[2], false)), List.of());
@@ -153,6 +152,6 @@ class RecordCheckTest {
 
         assertThat(result.record().orElseThrow().measured().value("moisture").map(Measured.Value::text))
                 .isEqualTo(Optional.ofNullable(recorded));
-        assertThat(result.faults().stream().map(RecordFault::kind).findFirst()).isEqualTo(Optional.ofNullable(fault));
+        assertThat(result.faults().stream().map(RecordProblem::of).findFirst()).isEqualTo(Optional.ofNullable(fault));
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.table.BoundedWorkbook;
 import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.Spreadsheet;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,7 +32,7 @@ class RecordFileTest {
                 .orElseThrow();
         RecordFile workbook = read(workbook(SHEET, STRINGS)).orElseThrow();
         assertThat(workbook).isEqualTo(csv);
-        assertThat(RecordFile.parse(workbook.text())).isEqualTo(workbook);
+        assertThat(new RecordFile(Table.parse(workbook.table().text()))).isEqualTo(workbook);
     }
 
     /** Like after the deletion of the first of two sheets, when the other one keeps its number. */

@@ -57,6 +57,13 @@ public final class Answers {
                 .build();
     }
 
+    /** 202: a job does the work; Location has its address. */
+    public static Response started(Record body, String job) {
+        return Response.accepted(body)
+                .location(URI.create("/api/v1/jobs/" + job))
+                .build();
+    }
+
     /** 202 with {@link Submitted}, or 422. */
     public static Response recorded(Recorded recorded) {
         return recorded(recorded, Language.ENGLISH, Map.of());

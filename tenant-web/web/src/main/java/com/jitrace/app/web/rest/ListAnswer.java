@@ -1,8 +1,10 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -15,11 +17,21 @@ public record ListAnswer(
         int added,
         int changed,
         Optional<List<Note>> notes) {
+    private static final int FAULTS_MAX = 10_000;
+
     /** 200, or 422 with every fault. */
     public static Response of(ListOutcome outcome) {
+        return of(outcome, List.of());
+    }
+
+    public static Response of(ImportingAtOnce.Imported file) {
+        return of(file.outcome(), file.check().notes());
+    }
+
+    private static Response of(ListOutcome outcome, List<Sentence> notes) {
         return switch (outcome) {
             case ListOutcome.Stored stored ->
-                Response.ok(new ListAnswer(stored.ids(), stored.added(), stored.changed(), Note.of(stored.notes())))
+                Response.ok(new ListAnswer(stored.ids(), stored.added(), stored.changed(), Note.of(notes)))
                         .build();
             case ListOutcome.NotStored not -> refused(not.faults());
         };
@@ -31,9 +43,10 @@ public record ListAnswer(
                 "NOT_STORED",
                 "Nothing was stored",
                 faults.stream()
+                        .limit(FAULTS_MAX)
                         .map(fault -> new Answers.Fault(
                                 (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field(),
-                                fault.why().key(),
+                                fault.code(),
                                 fault.in(english)))
                         .toList());
     }

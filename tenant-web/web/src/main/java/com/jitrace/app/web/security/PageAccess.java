@@ -65,7 +65,8 @@ public final class PageAccess {
             Map.entry("/console/deliveries.xhtml", SUPPLIERS),
             Map.entry("/console/products.xhtml", BRAND),
             Map.entry("/console/product.xhtml", BRAND),
-            Map.entry("/console/catalogue.xhtml", BRAND),
+            Map.entry(
+                    "/console/file.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/picture", BRAND),
             Map.entry("/console/brand.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/licence.xhtml", BRAND),

@@ -119,15 +119,15 @@ class OrdinaryRequestsIT {
     }
 
     @Test
-    void theLargestFileIsCheckedAndScatteredCodesAreSoldInOneRequest() {
+    void aLargeFileIsCheckedAndScatteredCodesAreSoldInOneRequest() {
         Batch many = BRAND.released(WINE.product(), 10_000);
         String header = "Code;Region;Ort";
         String rows =
                 many.codes().stream().map(code -> code + ";Hessen;Gießen\n").collect(Collectors.joining());
         assertThat(DryRun.of(CLIENT, "sell", header, rows).result().getInt("good"))
                 .isEqualTo(10_000);
-        assertThat(CLIENT.csv("imports?act=sell", header, rows.repeat(10)).text())
-                .contains("2 MB and 10000 rows");
+        assertThat(CLIENT.csv("imports?act=sell", header, rows.repeat(11)).text())
+                .contains("100000 rows");
 
         List<String> scattered =
                 IntStream.range(0, 4_200).mapToObj(i -> many.code(2 * i)).toList();

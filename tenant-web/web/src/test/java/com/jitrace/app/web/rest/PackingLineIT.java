@@ -3,27 +3,24 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.rules.ReferenceWork;
-import com.jitrace.rules.TestSize;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A line packs by scans, or sends a file of what it has packed. */
@@ -175,38 +172,91 @@ class PackingLineIT {
         assertThat(itemsIn(pallet)).isEqualTo(2);
     }
 
+    private static String lotOf(Batch batch) {
+        return BRAND.admin.list("lots?q=" + batch.gtin()).stream()
+                .map(lot -> lot.getString("lot") + " " + lot.getInt("items") + " " + lot.getString("expires", "never"))
+                .collect(Collectors.joining(", "));
+    }
+
     @Test
-    @Tag("benchmark")
-    @Tag("always")
-    void aShiftOfBottlesInAnyOrderIsOneJob() {
-        Batch wine = BRAND.issued(WINE, TestSize.of("line.bottles", 20_000, 630));
-        List<String> codes = new ArrayList<>(wine.codes());
-        Collections.shuffle(codes, new Random(43));
-        List<String> cases = Stream.generate(PackingLineIT::label)
-                .limit(Math.ceilDiv(codes.size(), 6))
-                .toList();
-        List<String> pallets = Stream.generate(PackingLineIT::label)
-                .limit(Math.ceilDiv(codes.size(), 600))
-                .toList();
-        String rows = IntStream.range(0, codes.size())
-                .mapToObj(at -> "https://id.example.com/01/%s/21/%s,%s,%s,Shift 1"
-                        .formatted(wine.gtin(), codes.get(at), cases.get(at / 6), pallets.get(at / 600)))
-                .collect(Collectors.joining("\n"));
-        long begun = System.nanoTime();
-        Reply started = BRAND.user.csv(FILES, "code,case,pallet,lot", rows);
-        long checked = System.nanoTime();
-        assertThat(job(started)).isEqualTo("DONE");
-        System.out.printf(
-                "line: %d bottles checked in %.1f s; recorded, certified and projected in %.1f s more%n",
-                codes.size(), (checked - begun) / 1e9, (System.nanoTime() - checked) / 1e9);
-        if (TestSize.isFull()) {
-            ReferenceWork.atMost("the shift", (System.nanoTime() - begun) / 1e6, 2_600);
-        }
-        Sql packed = Sql.of(
-                "SELECT SUM(r.last_index - r.first_index + 1) FROM rm_run r JOIN rm_unit u ON u.id = r.unit WHERE r.ref = ? AND r.lot <> '' AND u.inside <> ''",
-                wine.ref());
-        assertThat(APPLICATION.the(Databases.class).<Long>of(BRAND.organisation.id(), packed::number))
-                .isEqualTo(codes.size());
-        assertThat(itemsIn(pallets.getLast())).isEqualTo(codes.size() % 600);
+    void lotAndExpiryComeFromColumnsOrScansAndAreNeverChanged() {
+        Batch syrup = BRAND.issued(BRAND.product("Syrup"), 4);
+        String scan = "(01)" + syrup.gtin() + "(17)%s(10)B17(21)%s,(00)%s";
+        assertThat(job(BRAND.user.csv(
+                        FILES,
+                        "Serial Number,Case SSCC,Batch,Expiry",
+                        syrup.code(0) + "," + label() + ",B17,JAN 2039")))
+                .isEqualTo("DONE");
+        assertThat(job(BRAND.user.csv(FILES, "code,SSCC", scan.formatted("390131", syrup.code(1), label()))))
+                .isEqualTo("DONE");
+
+        assertThat(BRAND.user
+                        .csv(
+                                FILES,
+                                "code,case,lot",
+                                scan.formatted("400131", syrup.code(2), label()) + ",",
+                                scan.formatted("390131", syrup.code(3), label()) + ",B18")
+                        .faultsWithSubjects())
+                .containsExactly("row 2 capture.other-day", "row 3 capture.label-other-lot");
+        assertThat(BRAND.user
+                        .csv(FILES, "code,case,expiry", syrup.code(2) + "," + label() + ",2039-01")
+                        .faults())
+                .containsExactly("capture.expiry-needs-lot");
+        BRAND.user.post(STATION, Body.of("itemsPerCase", 2)).expect(200);
+        assertThat(scan("(01)" + syrup.gtin() + "(10)B17(21)" + syrup.code(2)).faults())
+                .containsExactly("line.lot-on-label");
+        assertThat(lotOf(syrup)).isEqualTo("B17 2 2039-01-31");
+    }
+
+    @Test
+    void aRejectedRowIsNotReleasedAndAnUnclearStatusIsAskedAbout() {
+        Batch wine = BRAND.issued(WINE, 2);
+        String box = "," + label() + ",";
+        assertThat(BRAND.user
+                        .csv(FILES, "code,case,Status", wine.code(0) + box + "3")
+                        .faults())
+                .containsExactly("table.status-unclear");
+        assertThat(BRAND.user
+                        .csv(FILES, "code,case,Status", wine.code(0) + box + "OK", wine.code(0) + box + "NOK")
+                        .faults())
+                .containsExactly("line.rejected-later");
+
+        assertThat(job(BRAND.user.csv(
+                        FILES,
+                        "code,case,Status",
+                        wine.code(0) + box + "OK",
+                        wine.code(1) + box + "Rejected",
+                        "NOREAD,,NG")))
+                .isEqualTo("DONE");
+        assertThat(List.of(wine.state(0), wine.state(1))).containsExactly("OPEN", "NOT_RELEASED");
+    }
+
+    @Test
+    void pairsOfParentAndChildFillCasesAndPallets() {
+        Batch wine = BRAND.issued(WINE, 2);
+        String box = label();
+        String pallet = label();
+        assertThat(job(BRAND.user.csv(
+                        FILES, "Parent,Child", box + "," + wine.code(0), box + "," + wine.code(1), pallet + "," + box)))
+                .isEqualTo("DONE");
+        assertThat(itemsIn(pallet)).isEqualTo(2);
+    }
+
+    @Test
+    void aJobThatAnEarlierReleaseLeftGoesOn() {
+        Batch wine = BRAND.issued(BRAND.product("Waiting wine"), 1);
+        BRAND.organisation.as(
+                Role.BRAND_USER,
+                () -> APPLICATION.the(UnitOfWork.class).inOwnDatabase(session -> {
+                    Sql.of(
+                                    "INSERT INTO packing_file (id, content) VALUES ('old', ?)",
+                                    "4," + wine.code(0) + "," + label() + ",,A,1")
+                            .execute(session);
+                    return APPLICATION
+                            .the(Jobs.class)
+                            .start(session, new JobRequest("packing", "1", CanonicalJson.EMPTY.with("file", "old"), 1));
+                }));
+        APPLICATION.settleAndPublish();
+        assertThat(lotOf(wine)).isEqualTo("A,1 1 never");
     }
 }

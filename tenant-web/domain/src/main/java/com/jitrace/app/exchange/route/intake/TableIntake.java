@@ -3,11 +3,11 @@ package com.jitrace.app.exchange.route.intake;
 import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.goods.fileimport.ImportFile;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.fileimport.RowFault;
-import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,13 +20,11 @@ import java.util.Set;
 class TableIntake {
     private final ImportingMovements importing;
     private final OwnTrade trade;
-    private final KnownNames names;
 
     @Inject
-    TableIntake(ImportingMovements importing, OwnTrade trade, KnownNames names) {
+    TableIntake(ImportingMovements importing, OwnTrade trade) {
         this.importing = importing;
         this.trade = trade;
-        this.names = names;
     }
 
     DocumentOutcome take(Route route, byte[] file) {
@@ -36,23 +34,27 @@ class TableIntake {
                 List.of());
     }
 
-    private DocumentOutcome outcome(Route route, ImportingMovements.Outcome step, List<RouteFault> faults) {
+    private DocumentOutcome outcome(Route route, ImportOutcome step, List<RouteFault> faults) {
         return switch (step) {
-            case ImportingMovements.DryRun dryRun -> {
-                List<RouteFault> found = dryRun.faults().stream()
-                        .map(fault -> fault(dryRun.file(), fault))
+            case ImportOutcome.Preview dryRun -> {
+                List<RouteFault> found = dryRun.check().faults().stream()
+                        .map(fault -> fault(dryRun.check().file(), fault))
                         .toList();
                 yield outcome(
                         route,
-                        importing.commit(dryRun.id(), route.setting("on-fault").equals("rest")),
+                        importing.commit(
+                                dryRun.file().id(), route.setting("on-fault").equals("rest")),
                         found);
             }
-            case ImportingMovements.Receipt receipt -> {
+            case ImportOutcome.Receipt running
+            when !running.isRecorded() ->
+                DocumentOutcome.failed(RouteFault.worded("movements.running", Translated.of("movements.running")));
+            case ImportOutcome.Receipt receipt -> {
                 Set<Integer> leftOut = Set.copyOf(receipt.leftOut());
                 yield new DocumentOutcome(
                         DocumentOutcome.State.PENDING,
-                        receipt.items(),
-                        receipt.submissions(),
+                        receipt.file().recorded(),
+                        receipt.file().submissions(),
                         "",
                         RouteFault.withFindings(
                                 faults.stream()
@@ -60,7 +62,8 @@ class TableIntake {
                                         .toList(),
                                 receipt.findings()));
             }
-            case ImportingMovements.NotTaken not ->
+            case ImportOutcome.Unknown gone -> throw new IllegalStateException("a file is gone right after its upload");
+            case ImportOutcome.Refused(FieldFault not) ->
                 faults.isEmpty()
                         ? DocumentOutcome.failed(RouteFault.worded(
                                 not.code(), Translated.by(language -> not.why().in(Texts.in(language)))))
@@ -68,14 +71,13 @@ class TableIntake {
         };
     }
 
-    private RouteFault fault(ImportFile file, RowFault fault) {
+    private static RouteFault fault(FieldFile file, FieldFault fault) {
         return new RouteFault(
-                file.table().line(fault.row()),
-                fault.column(),
+                fault.line(),
+                file.header(fault.field()),
                 fault.value(),
                 fault.code(),
-                Translated.by(language -> fault.sentence(
-                        Texts.in(language), file, party -> names.parties().getOrDefault(party, party))),
+                Translated.by(language -> fault.why().in(Texts.in(language))),
                 fault.suggestion());
     }
 }

@@ -10,9 +10,9 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
 import com.jitrace.app.goods.catalogue.ProductFields;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.catalogue.RowProblem;
 import com.jitrace.app.goods.catalogue.Translation;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.AttributeForm;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Submissions;
@@ -178,7 +178,7 @@ public class ProductPage implements Serializable {
                 translations.stream()
                         .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
         if (outcome instanceof DescribingProducts.Faulty faulty) {
-            faulty.problems().forEach(problem -> shell.refuseAt(field(problem.column()), sentence(problem)));
+            faulty.problems().forEach(problem -> shell.refuseAt(field(problem.field()), sentence(problem)));
             return null;
         }
         return next.apply((DescribingProducts.Described) outcome);
@@ -199,17 +199,15 @@ public class ProductPage implements Serializable {
         return filled;
     }
 
-    private String sentence(RowProblem problem) {
-        String where = shell.text().has("product.field." + problem.column())
-                ? shell.say("product.field." + problem.column())
+    private String sentence(FieldFault problem) {
+        String where = shell.text().has("product.field." + problem.field())
+                ? shell.say("product.field." + problem.field())
                 : attributes().stream()
-                        .filter(form -> form.name().equals(problem.column()))
+                        .filter(form -> form.name().equals(problem.field()))
                         .map(AttributeForm::label)
                         .findFirst()
-                        .orElse(problem.column());
-        String advice = shell.text().has(problem.code())
-                ? shell.say(problem.code(), problem.arguments().toArray())
-                : fields.advice(problem, shell.locale()).orElseGet(() -> shell.say("import.unknown-column"));
+                        .orElse(problem.field());
+        String advice = problem.in(shell.text());
         String value = problem.value().isEmpty() ? "" : " “" + problem.value() + "”";
         return where + value + ": " + advice;
     }

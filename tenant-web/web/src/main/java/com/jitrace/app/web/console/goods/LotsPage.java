@@ -13,7 +13,6 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +34,6 @@ public class LotsPage {
     private String expires = "";
     private String bestbefore = "";
     private Map<String, String> attributes = Map.of();
-    private @Nullable Part file;
     private @Nullable ListPage<DatingLots.LotRow> page;
 
     @Inject
@@ -103,10 +101,6 @@ public class LotsPage {
         return messages.tell("lots", "lots.saved", dating.save(new LotForm(product, lot, values)));
     }
 
-    public @Nullable String take() {
-        return messages.take("lots", "lots.taken-file", file, dating::take);
-    }
-
     public String getProduct() {
         return product;
     }
@@ -145,13 +139,5 @@ public class LotsPage {
 
     public void setBestbefore(@Nullable String bestbefore) {
         this.bestbefore = bestbefore == null ? "" : bestbefore;
-    }
-
-    public @Nullable Part getFile() {
-        return file;
-    }
-
-    public void setFile(@Nullable Part file) {
-        this.file = file;
     }
 }

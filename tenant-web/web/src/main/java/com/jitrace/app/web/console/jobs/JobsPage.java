@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.jobs;
 
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.importing.ImportJobs;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.web.console.layout.Shell;
@@ -33,7 +34,7 @@ public class JobsPage {
      * @param state waiting, running, done, failed or cancelled
      * @param advice why it failed and what to do, or ""
      * @param file name of the file for download, or ""
-     * @param imported id of the import that it has recorded, or ""
+     * @param imported id of the file that it imports, or ""
      */
     public record Row(
             String id,
@@ -100,8 +101,9 @@ public class JobsPage {
                 job.reason().isEmpty() ? "" : shell.say(job.reason(), job.argument()),
                 file,
                 note(job),
-                job.kind().equals("movements") && state.equals("done")
-                        ? job.parameters().text("import")
+                job.createdBy().equals(user.required().accountId())
+                                || job.kind().equals("movements")
+                        ? job.parameters().optionalText(ImportJobs.FILE).orElse("")
                         : "",
                 !job.isOver() && !stopping && Jobs.isCancellableBy(job, user.required()));
     }

@@ -26,7 +26,6 @@ public class Navigation {
             Map.entry("customer", "customers"),
             Map.entry("findings", "packs"),
             Map.entry("product", "products"),
-            Map.entry("catalogue", "products"),
             Map.entry("passport", "passports"),
             Map.entry("passportkeys", "passports"),
             Map.entry("case", "reports"),

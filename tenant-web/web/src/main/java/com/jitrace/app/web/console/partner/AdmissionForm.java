@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.governance.tier.AdmittingByFile;
 import com.jitrace.app.governance.tier.AdmittingPartners;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.Patron;
@@ -11,18 +10,16 @@ import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Admits partners, one by one or from a file. */
+/** Admits partners one by one. */
 @Named
 @RequestScoped
 public class AdmissionForm {
     private final Patrons patrons;
     private final AdmittingPartners admitting;
-    private final AdmittingByFile files;
     private final ListMessages messages;
     private final Shell shell;
     private String under = "";
@@ -34,15 +31,12 @@ public class AdmissionForm {
     private String kind = Preset.DISTRIBUTOR.name();
     private int days = PartnerForm.USUAL_DAYS;
     private boolean admits;
-    private @Nullable Part file;
     private @Nullable List<Patron> all;
 
     @Inject
-    AdmissionForm(
-            Patrons patrons, AdmittingPartners admitting, AdmittingByFile files, ListMessages messages, Shell shell) {
+    AdmissionForm(Patrons patrons, AdmittingPartners admitting, ListMessages messages, Shell shell) {
         this.patrons = patrons;
         this.admitting = admitting;
-        this.files = files;
         this.messages = messages;
         this.shell = shell;
     }
@@ -92,10 +86,6 @@ public class AdmissionForm {
     /** The link for a new partner's first account; shown only in this answer. */
     public String link() {
         return link;
-    }
-
-    public @Nullable String take() {
-        return messages.take("tiers", "tiers.taken-file", file, bytes -> files.start(under, bytes));
     }
 
     public String getUnder() {
@@ -160,13 +150,5 @@ public class AdmissionForm {
 
     public void setAdmits(boolean admits) {
         this.admits = admits;
-    }
-
-    public @Nullable Part getFile() {
-        return file;
-    }
-
-    public void setFile(@Nullable Part file) {
-        this.file = file;
     }
 }

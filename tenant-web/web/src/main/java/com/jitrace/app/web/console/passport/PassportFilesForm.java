@@ -3,9 +3,7 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.reading.MakingRegistryFiles;
-import com.jitrace.app.passport.writing.PassportOutcome;
 import com.jitrace.app.passport.writing.WritingPassports;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -14,16 +12,13 @@ import jakarta.faces.context.FacesContext;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Imports passports, and gives out the table's template and the registry's file. */
+/** Holds the options of an import of passports, and gives out the table's template and the registry's file. */
 @Named
 @RequestScoped
 public class PassportFilesForm {
@@ -34,7 +29,6 @@ public class PassportFilesForm {
     private String pack = "";
     private String subject = "";
     private String subjects = "";
-    private @Nullable Part file;
 
     @Inject
     PassportFilesForm(WritingPassports writing, MakingRegistryFiles registry, ListMessages messages, Shell shell) {
@@ -54,33 +48,6 @@ public class PassportFilesForm {
 
     public boolean hasHttps() {
         return registry.hasHttps();
-    }
-
-    public @Nullable String take() throws IOException {
-        if (file == null) {
-            return shell.refuseAt("file", shell.say("products.no-file"));
-        }
-        try (InputStream in = file.getInputStream()) {
-            return switch (writing.take(
-                    pack,
-                    in.readNBytes(FieldFile.BYTES_MAX + 1),
-                    subject,
-                    shell.text().language())) {
-                case PassportOutcome.NotWritten not -> messages.refuse(not.faults());
-                case PassportOutcome.Written written ->
-                    shell.go(
-                            "passports",
-                            "table.with-notes",
-                            shell.say("passports.taken", written.versions()),
-                            notes(written));
-            };
-        }
-    }
-
-    private String notes(PassportOutcome.Written written) {
-        return written.unused().isEmpty()
-                ? written.notes().stream().map(note -> note.in(shell.text())).collect(Collectors.joining(" "))
-                : shell.say("passports.unused", String.join(", ", written.unused()));
     }
 
     public @Nullable String template() throws IOException {
@@ -112,14 +79,6 @@ public class PassportFilesForm {
         answer.getResponseOutputStream().write(content.getBytes(StandardCharsets.UTF_8));
         faces.responseComplete();
         return null;
-    }
-
-    public @Nullable Part getFile() {
-        return file;
-    }
-
-    public void setFile(@Nullable Part file) {
-        this.file = file;
     }
 
     public String getPack() {

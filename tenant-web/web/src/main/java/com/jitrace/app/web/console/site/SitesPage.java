@@ -11,12 +11,11 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, changes and closes sites, takes a file of them, and sets the time zone. */
+/** Adds, changes and closes sites, and sets the time zone. */
 @Named
 @RequestScoped
 public class SitesPage {
@@ -33,7 +32,6 @@ public class SitesPage {
     private String partner = "";
     private String zone = "";
     private String kind = Site.Kind.SHOP.name();
-    private @Nullable Part file;
 
     @Inject
     SitesPage(ManagingSites managing, SiteList list, ListMessages messages, Here here, Shell shell) {
@@ -64,10 +62,6 @@ public class SitesPage {
                 "sites",
                 "sites.saved",
                 managing.save(here.text("id"), new SiteForm(name, kind, region, city, gln, link, partner)));
-    }
-
-    public @Nullable String take() {
-        return messages.take("sites", "sites.taken-file", file, managing::take);
     }
 
     public @Nullable String close() {
@@ -153,13 +147,5 @@ public class SitesPage {
 
     public void setZone(@Nullable String zone) {
         this.zone = zone == null ? "" : zone;
-    }
-
-    public @Nullable Part getFile() {
-        return file;
-    }
-
-    public void setFile(@Nullable Part file) {
-        this.file = file;
     }
 }

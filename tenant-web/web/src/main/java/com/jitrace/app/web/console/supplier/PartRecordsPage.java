@@ -3,10 +3,11 @@ package com.jitrace.app.web.console.supplier;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.supply.part.PartFiles;
 import com.jitrace.app.supply.part.Supplying;
-import com.jitrace.app.supply.registration.RecordFault;
+import com.jitrace.app.supply.registration.RecordProblem;
 import com.jitrace.app.supply.registration.RegisteringParts;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Shell;
@@ -174,12 +175,14 @@ public class PartRecordsPage {
         return choose();
     }
 
-    private void tell(RecordFault fault) {
-        String where = shell.items(fault.where());
+    private void tell(FieldFault fault) {
+        String where = shell.items(fault.field().isEmpty() ? fault.value() : fault.field());
         shell.refuse((where.isEmpty() ? "" : where + ": ")
                 + shell.say(
-                        fault.kind() == RecordFault.Kind.CELLS ? "part.pieces-bad" : fault.textKey(),
-                        Characteristic.asDrawn(fault.expected())));
+                        RecordProblem.of(fault) == RecordProblem.CELLS
+                                ? "part.pieces-bad"
+                                : fault.why().key(),
+                        Characteristic.asDrawn(fault.suggestion())));
     }
 
     public PlaceForm getPlace() {

@@ -1,16 +1,23 @@
 package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
-import com.jitrace.app.goods.catalogue.ProductFields;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.catalogue.RowProblem;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.SentFields;
@@ -35,7 +42,7 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -51,6 +58,17 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ProductsResource {
+    /** Programs know these faults of a catalogue by codes of their own. */
+    private static final Map<String, String> RELEASED_CODES = Map.of(
+            "table.too-large",
+            "import.too-large",
+            "table.too-many-rows",
+            "import.too-many-rows",
+            "table.quote",
+            "import.not-csv",
+            "list.cells",
+            "import.wrong-number-of-cells");
+
     public record ProductsTaken(
             Optional<List<Long>> submissions,
 
@@ -73,7 +91,7 @@ public class ProductsResource {
     private DescribingProducts describing;
 
     @Inject
-    private ProductFields fields;
+    private ImportingAtOnce importing;
 
     @Inject
     private CurrentUser user;
@@ -111,12 +129,24 @@ public class ProductsResource {
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(hidden = true)
-    public Response take(@Context HttpHeaders headers, byte[] file) {
+    public Response take(@Context HttpHeaders headers, @BeanParam IgnoredColumns ignored, byte[] file) {
+        ImportingAtOnce.Imported imported = importing.take(
+                ignored.in(CatalogueImporter.KIND, ImportOptions.NONE), inUtf8(headers, file), Integer.MAX_VALUE);
+        return switch (imported.outcome()) {
+            case ListOutcome.Stored stored ->
+                taken(stored.submissions(), imported.check().notes());
+            case ListOutcome.NotStored not -> refused("CATALOGUE", not.faults());
+        };
+    }
+
+    /** A catalogue's content type may name its encoding. */
+    public static byte[] inUtf8(HttpHeaders headers, byte[] file) {
         Charset named = Charset.forName(
-                headers.getMediaType().getParameters().getOrDefault("charset", "UTF-8"), StandardCharsets.UTF_8);
-        DescribingProducts.Import outcome =
-                named.equals(StandardCharsets.UTF_8) ? describing.take(file) : describing.take(new String(file, named));
-        return answer(outcome, "CATALOGUE");
+                Optional.ofNullable(headers.getMediaType())
+                        .map(type -> type.getParameters().get("charset"))
+                        .orElse("UTF-8"),
+                StandardCharsets.UTF_8);
+        return named.equals(StandardCharsets.UTF_8) ? file : new String(file, named).getBytes(StandardCharsets.UTF_8);
     }
 
     @POST
@@ -135,7 +165,11 @@ public class ProductsResource {
     public Response write(ProductRequest product, @Context HttpServletRequest request) {
         ProductForm form = product.over(
                 describing.published(product.gtin()), SentFields.of(request).nulls());
-        return answer(describing.take(form, product.translationsByLanguage()), "SHEET");
+        return switch (describing.take(form, product.translationsByLanguage())) {
+            case DescribingProducts.Described described ->
+                taken(described.outboxId() == 0 ? List.of() : List.of(described.outboxId()), List.of());
+            case DescribingProducts.Faulty faulty -> refused("SHEET", faulty.problems());
+        };
     }
 
     @DELETE
@@ -169,31 +203,25 @@ public class ProductsResource {
                 .toList();
     }
 
-    private Response answer(DescribingProducts.Import outcome, String code) {
-        return switch (outcome) {
-            case DescribingProducts.Described same
-            when same.outboxId() == 0 ->
-                Response.ok(new ProductsTaken(Optional.empty(), Optional.of(0), Note.of(same.notes())))
-                        .build();
-            case DescribingProducts.Described changed ->
-                Answers.accepted(
-                        new ProductsTaken(
-                                Optional.of(List.of(changed.outboxId())), Optional.empty(), Note.of(changed.notes())),
-                        changed.outboxId());
-            case DescribingProducts.Faulty faulty ->
-                Answers.refused(
-                        code,
-                        "Nothing was taken over",
-                        faulty.problems().stream().map(this::fault).toList());
-        };
+    private static Response taken(List<Long> submissions, List<Sentence> notes) {
+        return submissions.isEmpty()
+                ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(0), Note.of(notes)))
+                        .build()
+                : Answers.accepted(
+                        new ProductsTaken(Optional.of(submissions), Optional.empty(), Note.of(notes)),
+                        submissions.getFirst());
     }
 
-    private Answers.Fault fault(RowProblem problem) {
-        String row = problem.row() == 0 ? "" : "row " + problem.row() + ", ";
-        String where = row + problem.column() + ": " + problem.value();
-        return fields.advice(problem, Locale.ENGLISH)
-                .map(advice -> new Answers.Fault(where, problem.code(), advice))
-                .orElseGet(() -> Answers.Fault.of(
-                        where, problem.code(), problem.arguments().toArray()));
+    private static Response refused(String code, List<FieldFault> faults) {
+        return Answers.refused(
+                code,
+                "Nothing was taken over",
+                faults.stream()
+                        .map(fault -> new Answers.Fault(
+                                (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field() + ": "
+                                        + fault.value(),
+                                RELEASED_CODES.getOrDefault(fault.code(), fault.code()),
+                                fault.why().in(Texts.in(Language.ENGLISH))))
+                        .toList());
     }
 }

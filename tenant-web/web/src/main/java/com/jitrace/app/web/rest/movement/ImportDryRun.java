@@ -1,8 +1,9 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.fileimport.ImportFile;
-import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.fileimport.RowFault;
+import com.jitrace.app.goods.fileimport.MovementImporter;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.Note;
@@ -36,32 +37,27 @@ public record ImportDryRun(
             String problem,
             String suggestion) {}
 
-    static ImportDryRun of(ImportingMovements.DryRun run) {
-        ImportFile file = run.file();
-        Map<String, Integer> columns = new TreeMap<>();
-        file.columns().forEach((field, at) -> columns.put(field.written(), at));
-        List<ImportFault> faults = run.faults().stream()
+    static ImportDryRun of(ImportOutcome.Preview preview) {
+        FileCheck check = preview.check();
+        FieldFile file = check.file();
+        List<ImportFault> faults = check.faults().stream()
                 .map(fault -> new ImportFault(
-                        fault.row(),
-                        file.table().line(fault.row()),
-                        fault.column(),
+                        file.table().row(fault.line()),
+                        fault.line(),
+                        file.header(fault.field()),
                         fault.value(),
                         fault.code(),
-                        problem(fault, file),
+                        fault.why().in(Texts.in(Language.ENGLISH)),
                         fault.suggestion()))
                 .toList();
         return new ImportDryRun(
-                run.id(),
-                run.act(),
-                run.fileHash(),
-                file.rows().size(),
-                run.good(),
-                columns,
+                preview.file().id(),
+                check.options().text(MovementImporter.ACT),
+                preview.file().fileHash(),
+                check.rowCount(),
+                check.rowsToRecord(),
+                new TreeMap<>(file.columns()),
                 faults,
-                Note.of(run.preview().notes()).orElse(List.of()));
-    }
-
-    static String problem(RowFault fault, ImportFile file) {
-        return fault.sentence(Texts.in(Language.ENGLISH), file, party -> party);
+                Note.of(check.notes()).orElse(List.of()));
     }
 }

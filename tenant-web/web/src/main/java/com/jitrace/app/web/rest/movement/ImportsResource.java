@@ -1,9 +1,12 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.WrittenTime;
@@ -39,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class ImportsResource {
+    private static final int ROWS_AT_ONCE_MAX = 10_000;
+
     public record ImportReceipt(
             String id,
             String act,
@@ -49,6 +54,10 @@ public class ImportsResource {
             boolean again,
 
             List<Long> submissions,
+
+            @Schema(description = "Present while a job records the file, as for more than 10,000 rows")
+            Optional<String> job,
+
             Optional<List<FindingAnswer>> findings) {}
 
     public record ImportCell(int row, String field, String value) {}
@@ -86,14 +95,14 @@ public class ImportsResource {
             @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
                     String zone,
             byte[] file) {
-        ImportingMovements.Outcome outcome = importing.read(
+        ImportOutcome outcome = importing.read(
                 Optional.ofNullable(act).orElse(""),
                 file,
                 WrittenTime.zone(zone == null ? "" : zone)
                         .orElseThrow(() -> Requests.refuse(
                                 "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
-        return outcome instanceof ImportingMovements.DryRun run
-                ? Response.created(address(run.id()))
+        return outcome instanceof ImportOutcome.Preview run
+                ? Response.created(address(run.file().id()))
                         .entity(ImportDryRun.of(run))
                         .build()
                 : answer(outcome);
@@ -148,7 +157,7 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response mend(@PathParam("id") String id, ImportCell cell) {
-        return answer(importing.mend(id, List.of(new ImportingMovements.Cell(cell.row(), cell.field(), cell.value()))));
+        return answer(importing.mend(id, cell.row(), cell.field(), cell.value()));
     }
 
     @GET
@@ -159,7 +168,7 @@ public class ImportsResource {
             summary = "Get the rows with faults",
             description = "After the commit, these are the rows that were left out.")
     public String badRows(@PathParam("id") String id) {
-        return importing.badRows(id, ImportDryRun::problem).orElseThrow(Requests::notFound);
+        return importing.badRows(id).orElseThrow(Requests::notFound);
     }
 
     @POST
@@ -176,29 +185,28 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response commit(@PathParam("id") String id, ImportCommit request) {
-        return answer(importing.commit(id, request.leaveOut().orElse(false)));
+        return answer(importing.commit(id, request.leaveOut().orElse(false), ROWS_AT_ONCE_MAX));
     }
 
-    private static Response answer(ImportingMovements.Outcome outcome) {
+    private static Response answer(ImportOutcome outcome) {
         return switch (outcome) {
-            case ImportingMovements.DryRun run ->
-                Response.ok(ImportDryRun.of(run)).build();
-            case ImportingMovements.Receipt receipt ->
+            case ImportOutcome.Preview run -> Response.ok(ImportDryRun.of(run)).build();
+            case ImportOutcome.Receipt receipt ->
                 Response.accepted(new ImportReceipt(
-                                receipt.id(),
-                                receipt.act(),
-                                receipt.fileHash(),
-                                receipt.items(),
+                                receipt.file().id(),
+                                receipt.file().options().text(MovementImporter.ACT),
+                                receipt.file().fileHash(),
+                                receipt.file().recorded(),
                                 receipt.again(),
-                                receipt.submissions(),
+                                receipt.file().submissions(),
+                                Optional.of(receipt.file().job()).filter(job -> !receipt.isRecorded()),
                                 Answers.unlessEmpty(receipt.findings().stream()
                                         .map(finding -> FindingAnswer.of(finding, Language.ENGLISH))
                                         .toList())))
-                        .location(address(receipt.id()))
+                        .location(address(receipt.file().id()))
                         .build();
-            case ImportingMovements.NotTaken not
-            when not.code().equals("movements.unknown") -> throw Requests.notFound();
-            case ImportingMovements.NotTaken not -> Answers.notImported(not.code(), not.why());
+            case ImportOutcome.Unknown unknown -> throw Requests.notFound();
+            case ImportOutcome.Refused(FieldFault not) -> Answers.notImported(not.code(), not.why());
         };
     }
 

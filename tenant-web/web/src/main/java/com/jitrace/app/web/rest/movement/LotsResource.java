@@ -3,13 +3,17 @@ package com.jitrace.app.web.rest.movement;
 import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.GoodsFields;
+import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -91,6 +95,9 @@ public class LotsResource {
             implements GoodsFields {}
 
     @Inject
+    private ImportingAtOnce importing;
+
+    @Inject
     private DatingLots dating;
 
     @Inject
@@ -133,8 +140,8 @@ public class LotsResource {
             summary = "Import lots from CSV or XLSX",
             description = "The columns are gtin, lot, made, expires, best before, and pack.attribute.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response take(byte[] file) {
-        return ListAnswer.of(dating.take(file));
+    public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
+        return ListAnswer.of(importing.take(ignored.in(LotImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 
     @POST

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.registration.RecordFault;
+import com.jitrace.app.supply.registration.RecordProblem;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -18,26 +20,26 @@ public record PartRecordFault(
         String subject,
 
         String value,
-        RecordFault.Kind code,
+        RecordProblem code,
         String expected,
 
         @Schema(description = "A sentence that says what to do")
         String problem) {
     private static final int FAULTS_MAX = 1_000;
 
-    /** @param lines the line of each row of the file */
-    static List<PartRecordFault> of(List<RecordFault> faults, List<Integer> lines) {
-        Texts texts = Texts.in(Language.ENGLISH);
+    static List<PartRecordFault> of(List<FieldFault> faults, Table table) {
         return faults.stream()
                 .limit(FAULTS_MAX)
                 .map(fault -> new PartRecordFault(
-                        fault.row(),
-                        fault.row() == 0 ? 0 : lines.get(fault.row() - 1),
-                        fault.subject(),
+                        table.row(fault.line()),
+                        fault.line(),
+                        fault.field(),
                         fault.value(),
-                        fault.kind(),
-                        fault.expected(),
-                        texts.say(fault.textKey(), fault.expected())))
+                        RecordProblem.of(fault),
+                        RecordProblem.of(fault) == RecordProblem.CODE_TWICE
+                                ? String.valueOf(table.row(Integer.parseInt(fault.suggestion())))
+                                : fault.suggestion(),
+                        fault.why().in(Texts.in(Language.ENGLISH))))
                 .toList();
     }
 }

@@ -1,11 +1,20 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.supply.part.ReadingRecords;
-import com.jitrace.app.supply.registration.ImportingRecords;
+import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.supply.registration.RegisteringParts;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Note;
@@ -63,16 +72,17 @@ public class PartRecordsResource {
             int faultCount,
             @Schema(description = "The first 1,000") List<PartRecordFault> faults,
             List<Note> notes) {
-        static PartImportDryRun of(ImportingRecords.DryRun run) {
+        static PartImportDryRun of(ImportOutcome.Preview preview) {
+            FileCheck check = preview.check();
             return new PartImportDryRun(
-                    run.id(),
-                    run.product(),
-                    run.fileHash(),
-                    run.rows(),
-                    run.good(),
-                    run.faults().size(),
-                    PartRecordFault.of(run.faults(), run.lines()),
-                    Note.of(run.notes()).orElse(List.of()));
+                    preview.file().id(),
+                    check.fact(RecordImporter.PRODUCT),
+                    preview.file().fileHash(),
+                    check.rowCount(),
+                    check.rowsToRecord(),
+                    check.faults().size(),
+                    PartRecordFault.of(check.faults(), check.file().table()),
+                    Note.of(check.notes()).orElse(List.of()));
         }
     }
 
@@ -108,7 +118,7 @@ public class PartRecordsResource {
     private ReadingRecords reading;
 
     @Inject
-    private ImportingRecords importing;
+    private ImportingFiles importing;
 
     @POST
     @Consumes("application/json")
@@ -124,14 +134,17 @@ public class PartRecordsResource {
                                 List.of(registered.submission()),
                                 registered.subject(),
                                 registered.commitment(),
-                                PartRecordFault.of(registered.deviations(), List.of())),
+                                PartRecordFault.of(registered.deviations(), FieldFile.EMPTY.table())),
                         registered.submission());
             case RegisteringParts.NotRegistered not ->
                 Answers.refused(
                         "NOT_REGISTERED",
                         "Nothing was registered",
                         not.faults().stream()
-                                .map(fault -> Answers.Fault.of(fault.where(), fault.textKey(), fault.expected()))
+                                .map(fault -> Answers.Fault.of(
+                                        fault.field().isEmpty() ? fault.value() : fault.field(),
+                                        fault.why().key(),
+                                        fault.suggestion()))
                                 .toList());
         };
     }
@@ -169,12 +182,14 @@ public class PartRecordsResource {
             description = "Nothing is written yet",
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
     public Response read(byte[] file) {
-        ImportingRecords.Outcome outcome = importing.read(file);
-        return outcome instanceof ImportingRecords.DryRun run
-                ? Response.created(URI.create("/api/v1/partrecords/imports/" + run.id()))
-                        .entity(PartImportDryRun.of(run))
-                        .build()
-                : answer(outcome);
+        try {
+            String id = importing.upload(RecordImporter.KIND, file, ImportOptions.NONE);
+            return answer(
+                    importing.look(id, FileCheck.Window.NONE),
+                    Response.created(URI.create("/api/v1/partrecords/imports/" + id)));
+        } catch (UnreadableTable e) {
+            return unreadable(e.fault());
+        }
     }
 
     @GET
@@ -189,7 +204,7 @@ public class PartRecordsResource {
             description = "A job writes the records",
             content = @Content(schema = @Schema(implementation = PartImportReceipt.class)))
     public Response look(@PathParam("id") String id) {
-        return answer(importing.look(id));
+        return answer(importing.look(ofParts(id), FileCheck.Window.NONE), Response.ok());
     }
 
     @POST
@@ -202,25 +217,42 @@ public class PartRecordsResource {
             description = "A job writes the records",
             content = @Content(schema = @Schema(implementation = PartImportReceipt.class)))
     public Response commit(@PathParam("id") String id, PartImportCommit request) {
-        return answer(importing.commit(
-                id,
-                new ImportingRecords.Wish(
-                        request.leaveOut().orElse(false),
-                        request.withDeviations().orElse(false),
-                        request.where())));
+        ImportOptions options = PlaceOption.of(request.where())
+                .with(ImportOptions.LEAVE_OUT, request.leaveOut().orElse(false))
+                .with(RecordImporter.WITH_DEVIATIONS, request.withDeviations().orElse(false));
+        return answer(importing.commit(ofParts(id), options, 0), Response.ok());
     }
 
-    private static Response answer(ImportingRecords.Outcome outcome) {
+    private String ofParts(String id) {
+        return importing
+                .find(id)
+                .filter(file -> file.kind().equals(RecordImporter.KIND))
+                .orElseThrow(Requests::notFound)
+                .id();
+    }
+
+    private static Response unreadable(FieldFault fault) {
+        return Answers.notImported(fault.code().startsWith("part.") ? fault.code() : "part.no-file", fault.why());
+    }
+
+    private static Response answer(ImportOutcome outcome, Response.ResponseBuilder ofPreview) {
         return switch (outcome) {
-            case ImportingRecords.DryRun run ->
-                Response.ok(PartImportDryRun.of(run)).build();
-            case ImportingRecords.Receipt receipt ->
-                Response.accepted(new PartImportReceipt(
-                                receipt.id(), receipt.fileHash(), receipt.job(), receipt.done(), receipt.submissions()))
-                        .location(URI.create("/api/v1/jobs/" + receipt.job()))
-                        .build();
-            case ImportingRecords.NotTaken not when not.code().equals("movements.unknown") -> throw Requests.notFound();
-            case ImportingRecords.NotTaken not -> Answers.notImported(not.code(), not.why());
+            case ImportOutcome.Preview preview ->
+                preview.check()
+                        .faultOfFile()
+                        .map(PartRecordsResource::unreadable)
+                        .orElseGet(() ->
+                                ofPreview.entity(PartImportDryRun.of(preview)).build());
+            case ImportOutcome.Receipt receipt -> {
+                StagedFile file = receipt.file();
+                yield Answers.started(
+                        new PartImportReceipt(
+                                file.id(), file.fileHash(), file.job(), file.recorded(), file.submissions()),
+                        file.job());
+            }
+            case ImportOutcome.Refused refused ->
+                Answers.notImported(refused.fault().code(), refused.fault().why());
+            case ImportOutcome.Unknown unknown -> throw Requests.notFound();
         };
     }
 }

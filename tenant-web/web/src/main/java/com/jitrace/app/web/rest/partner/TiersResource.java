@@ -1,14 +1,17 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.governance.tier.AdmittingByFile;
 import com.jitrace.app.governance.tier.AdmittingPartners;
 import com.jitrace.app.governance.tier.EndingPartnerships;
 import com.jitrace.app.governance.tier.ListingTiers;
 import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Submitted;
@@ -16,6 +19,7 @@ import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -104,7 +108,7 @@ public class TiersResource {
     private AdmittingPartners admitting;
 
     @Inject
-    private AdmittingByFile files;
+    private ImportingAtOnce importing;
 
     @Inject
     private EndingPartnerships ending;
@@ -163,8 +167,11 @@ public class TiersResource {
                     "The columns are name, login, kind, places, days and admits. The only id in the answer is that of the job.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(
-            @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under, byte[] file) {
-        return ListAnswer.of(files.start(under, file));
+            @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under,
+            @BeanParam IgnoredColumns ignored,
+            byte[] file) {
+        return ListAnswer.of(importing.take(
+                ignored.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file, 0));
     }
 
     @POST

@@ -4,14 +4,20 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.passport.format.PassportChange;
+import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.passport.reading.MakingRegistryFiles;
 import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.passport.writing.PassportOutcome;
 import com.jitrace.app.passport.writing.WritingPassports;
+import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
@@ -34,6 +40,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -68,7 +75,10 @@ public class PassportsResource {
             Optional<List<Note>> notes,
 
             @Schema(description = "Places in the document whose values were not taken")
-            Optional<List<String>> unused) {}
+            Optional<List<String>> unused,
+
+            @Schema(description = "Writes the versions when there are more than 500; submissions is then empty")
+            Optional<String> job) {}
 
     public record PassportSummary(
             String gtin,
@@ -132,6 +142,9 @@ public class PassportsResource {
             String dppApiEndpoint,
             String modelIdentifier,
             Optional<String> batchIdentifier) {}
+
+    @Inject
+    private ImportingAtOnce importing;
 
     @Inject
     private WritingPassports writing;
@@ -244,12 +257,31 @@ public class PassportsResource {
                     @Content(mediaType = "application/json", schema = @Schema(implementation = PassportsWritten.class)))
     public Response take(
             byte[] file,
+            @BeanParam IgnoredColumns ignored,
             @Parameter(description = "Replaces the subject that a JSON document names")
                     @QueryParam("subject")
                     @DefaultValue("")
                     String subject,
             @Parameter(description = PACK) @QueryParam("pack") @DefaultValue("") String pack) {
-        return answer(writing.take(pack, file, subject, Language.ENGLISH));
+        ImportingAtOnce.Imported imported = importing.take(
+                ignored.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)),
+                file,
+                PassportImporter.PORTION_ROWS_MAX);
+        return switch (imported.outcome()) {
+            case ListOutcome.NotStored not ->
+                ListAnswer.refused(
+                        PassportFile.isDocument(file)
+                                ? not.faults().stream()
+                                        .map(fault -> fault.inLine(0))
+                                        .toList()
+                                : not.faults());
+            case ListOutcome.Stored stored ->
+                answer(
+                        stored.added() + stored.changed(),
+                        stored.submissions(),
+                        imported.check().notes(),
+                        imported.job());
+        };
     }
 
     @POST
@@ -269,16 +301,25 @@ public class PassportsResource {
     private static Response answer(PassportOutcome outcome) {
         return switch (outcome) {
             case PassportOutcome.NotWritten not -> ListAnswer.refused(not.faults());
-            case PassportOutcome.Written written -> {
-                PassportsWritten body = new PassportsWritten(
-                        written.versions(),
-                        written.submission().stream().toList(),
-                        Note.of(written.notes()),
-                        Answers.unlessEmpty(written.unused()));
-                yield written.submission()
-                        .map(id -> Answers.accepted(body, id))
-                        .orElseGet(() -> Response.ok(body).build());
-            }
+            case PassportOutcome.Written written ->
+                answer(written.versions(), written.submission().stream().toList(), List.of(), Optional.empty());
         };
+    }
+
+    private static Response answer(int versions, List<Long> submissions, List<Sentence> notes, Optional<String> job) {
+        Predicate<Sentence> unused = note -> note.key().equals(PassportFile.UNUSED);
+        PassportsWritten body = new PassportsWritten(
+                versions,
+                submissions,
+                Note.of(notes.stream().filter(unused.negate()).toList()),
+                Answers.unlessEmpty(notes.stream()
+                        .filter(unused)
+                        .map(note -> note.arguments().getFirst())
+                        .toList()),
+                job);
+        if (job.isPresent()) {
+            return Answers.started(body, job.get());
+        }
+        return submissions.isEmpty() ? Response.ok(body).build() : Answers.accepted(body, submissions.getFirst());
     }
 }

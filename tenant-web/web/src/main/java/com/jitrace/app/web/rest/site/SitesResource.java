@@ -3,10 +3,14 @@ package com.jitrace.app.web.rest.site;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
+import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.organisation.site.StaffingSites;
+import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -94,6 +98,9 @@ public class SitesResource {
             String site) {}
 
     @Inject
+    private ImportingAtOnce importing;
+
+    @Inject
     private ManagingSites managing;
 
     @Inject
@@ -137,10 +144,11 @@ public class SitesResource {
     @Operation(
             operationId = "importSites",
             summary = "Import sites from CSV or XLSX",
-            description = "The columns are name, kind, region, city, gln, link and partner.")
+            description = "The columns are name, kind, country, region, city, gln, link and partner.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response take(byte[] file) {
-        return ListAnswer.of(managing.take(file));
+    public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
+        return ListAnswer.of(
+                importing.take(ignored.in(SiteImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 
     @DELETE

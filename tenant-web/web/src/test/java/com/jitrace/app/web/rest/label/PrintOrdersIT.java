@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -257,5 +258,33 @@ class PrintOrdersIT {
             zip.getNextEntry();
             return new String(zip.readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    @Test
+    void wasteIsReadWithThousandsAndFromAnInspectionLog() {
+        Batch many = BRAND.issued(WINE, 1_210);
+        String order =
+                approved(Body.of("batch", many.ref()).and("format", "CSV").and("printer", PRESS.party));
+        PRINTER.get(order + "/archive").expect(200);
+        Supplier<String> wasted = () -> PRINTER.read(order)
+                .getJsonObject("report")
+                .getJsonArray("wastedItems")
+                .toString()
+                .replace(many.ref() + "/", "")
+                .replace("\"", "");
+
+        report(order, 1_204, "1,200-1,205").expect(200);
+        assertThat(wasted.get()).isEqualTo("[1199-1204]");
+        report(order, 1_208, "1,200").expect(200);
+        assertThat(wasted.get()).isEqualTo("[0,199]");
+
+        String path = "waste-files?printed=1208&order=" + PRINTER.read(order).getString("id");
+        String[] log = {"Etikett;Ergebnis", "1.200;NIO", "7;NIO", many.code(2) + ";Ausschuss", "7;i.O."};
+        assertThat(TestBrand.shared().admin.csv(path, log).faults()).containsExactly("print.no-report");
+        assertThat(PRINTER.csv("dry-runs/" + path, log).expect(200).rows("faults"))
+                .isEmpty();
+        assertThat(wasted.get()).isEqualTo("[0,199]");
+        PRINTER.csv(path, log).expect(200);
+        assertThat(wasted.get()).isEqualTo("[2,1199]");
     }
 }

@@ -224,4 +224,24 @@ class PassportVersionsIT {
                         .locate(some.ref(), index)
                         .orElseThrow());
     }
+
+    @Test
+    void aSerialNumberNamesItsBatteryAndARowWithoutOneSaysThatItIsForAll() {
+        ADMIN.certified(ADMIN.csv(
+                "passports/imports",
+                "GTIN,Serial number,Remaining capacity",
+                batch.gtin() + "," + batch.code(0) + ",9100 mAh"));
+        assertThat(MAKER.own(batch.code(0)).getJsonObject("values").getString("capacity-now"))
+                .isEqualTo("9.1");
+        assertThat(ADMIN.csv("passports/imports", "GTIN,Serial number,cycles", batch.gtin() + ",S-1,7")
+                        .faults())
+                .containsExactly("passports.subject-unknown");
+
+        assertThat(ADMIN.csv("dry-runs/passports", "gtin,code,capacity-now", batch.gtin() + ",,7")
+                        .expect(200)
+                        .text())
+                .contains("All items of Battery", "passports.row-without-code", "\"before\":\"14\"");
+        assertThat(MAKER.own(batch.code(1)).getJsonObject("inherited").getString("capacity-now"))
+                .isEqualTo("14");
+    }
 }

@@ -1,0 +1,61 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+
+/** Imports a brand's products. */
+@ApplicationScoped
+public class CatalogueImporter implements Importer {
+    public static final String KIND = "catalogue";
+
+    private final ProductFields productFields;
+    private final ProductChecks checks;
+    private final DescribingProducts describing;
+
+    @Inject
+    CatalogueImporter(ProductFields productFields, ProductChecks checks, DescribingProducts describing) {
+        this.productFields = productFields;
+        this.checks = checks;
+        this.describing = describing;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+    }
+
+    @Override
+    public boolean mayBeEmpty() {
+        return true;
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return CatalogueFile.table(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return CatalogueFile.fields(table, productFields.offered());
+    }
+
+    @Override
+    public Writer check(FileCheck check) {
+        List<CatalogueFile.Row> rows = checks.rows(check);
+        return run -> describing.store(rows, run);
+    }
+}

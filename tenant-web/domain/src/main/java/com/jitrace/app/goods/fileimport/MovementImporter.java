@@ -1,0 +1,151 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.MovementRoles;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Imports a file of movements of one act: its cells are checked first, and then its goods by the rules for movements. */
+@ApplicationScoped
+public class MovementImporter implements Importer {
+    public static final String KIND = "movements";
+    /** The option with one of {@link #ACTS}. */
+    public static final String ACT = "act";
+
+    public static final List<String> ACTS = TableAct.allWritten();
+    private static final String ZONE = "zone";
+
+    private final UnitOfWork unitOfWork;
+    private final VisibleCodes visibleCodes;
+    private final AddresseeNames partners;
+    private final RecordingMovements movements;
+    private final Lots lots;
+    private final InstalledPacks packs;
+
+    @Inject
+    MovementImporter(
+            UnitOfWork unitOfWork,
+            VisibleCodes visibleCodes,
+            AddresseeNames partners,
+            RecordingMovements movements,
+            Lots lots,
+            InstalledPacks packs) {
+        this.unitOfWork = unitOfWork;
+        this.visibleCodes = visibleCodes;
+        this.partners = partners;
+        this.movements = movements;
+        this.lots = lots;
+        this.packs = packs;
+    }
+
+    /** @param zone of the times that name none */
+    public static ImportOptions options(String act, ZoneId zone) {
+        return ImportOptions.of(ACT, act).with(ZONE, zone.getId());
+    }
+
+    static TableAct act(ImportOptions options) {
+        return TableAct.read(options.text(ACT)).orElseThrow();
+    }
+
+    static ZoneId zone(ImportOptions options) {
+        return ZoneId.of(options.text(ZONE));
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
+    }
+
+    @Override
+    public Optional<String> recordedOnceAs(ImportOptions options) {
+        return Optional.of(options.text(ACT));
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        if (!ACTS.contains(options.text(ACT))
+                || !MovementRoles.allow(unitOfWork.user(), act(options).act())) {
+            throw new UnreadableTable("movements.no-act");
+        }
+        Table table = MovementColumns.KIND.read(bytes);
+        List<FieldFault> broken = new FieldFile(table, fields(table, options), ColumnChoices.NONE).faults();
+        if (!broken.isEmpty()) {
+            throw new UnreadableTable(broken.getFirst());
+        }
+        return table;
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return Stream.concat(
+                        ValueColumns.of(table.header(), packs.all(), act(options)).stream(),
+                        MovementColumns.of(act(options), table).stream())
+                .toList();
+    }
+
+    @Override
+    public Writer check(FileCheck check) {
+        OrganisationId self = unitOfWork.user().organisation();
+        List<Step> read = new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps();
+        StatedLots stated = new StatedLots(unitOfWork, lots);
+        for (Step step : read) {
+            if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {
+                stated.add(found.items().getFirst().productId(), release)
+                        .ifPresent(fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))
+                                .inLine(step.row())));
+            }
+        }
+        CheckedSteps steps = movements.check(Step.innermostFirst(
+                read.stream().filter(step -> !check.hasFault(step.row())).toList()));
+        new StepReport(check, partners.names(self)).add(steps);
+        return run ->
+                movements.record(steps, (session, write) -> run.whole(session, () -> StepReport.outcome(write.get())));
+    }
+
+    private ImportCheck.CodeTable issued(OrganisationId self) {
+        return new ImportCheck.CodeTable() {
+            @Override
+            public Map<Code, IssuedItem> locate(List<Code> codes) {
+                return visibleCodes.locate(self, codes);
+            }
+
+            @Override
+            public List<Code> nearest(String mistyped) {
+                return visibleCodes.nearest(self, mistyped);
+            }
+        };
+    }
+}

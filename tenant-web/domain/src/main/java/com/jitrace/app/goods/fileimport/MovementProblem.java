@@ -1,0 +1,64 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The codes of faults in the cells of a file of movements. */
+enum MovementProblem {
+    CELLS,
+    CODE_MISSING,
+    CODE_MISTYPED,
+    CODE_UNKNOWN,
+    CODE_TWICE,
+    REGION_UNKNOWN,
+    REGION_MISSING,
+    CITY_TOO_LONG,
+    TIME_FORM,
+    TIME_WINDOW,
+    ADDRESSEE,
+    INTO,
+    LOT,
+    NO_SALE,
+    NO_RETURN,
+    STATUS;
+
+    /** Spreadsheets keep 15 of the 18 digits of an SSCC. */
+    private static final Pattern CUT_SSCC = Pattern.compile("[0-9]{15}000|[0-9][.,][0-9]+[eE]\\+?1[67]");
+
+    FieldFault in(FieldRow row, String field, Object... arguments) {
+        boolean cut = (this == CODE_MISTYPED || this == INTO)
+                && CUT_SSCC.matcher(row.text(field)).matches();
+        return row.fault(field, cut ? "movements.sscc-cut" : "movements.fault." + name(), arguments)
+                .withCode(name());
+    }
+
+    /** @param meant the only issued code that is near, or "" */
+    static FieldFault mistyped(FieldRow row, String meant) {
+        String typed = row.text(MovementColumns.CODE);
+        String serial = LabelText.of(typed).serial();
+        FieldFault fault = CODE_MISTYPED.in(row, MovementColumns.CODE);
+        if (!meant.isEmpty()
+                && LabelText.onOtherKeyboards(typed).stream()
+                        .anyMatch(code -> code.value().equals(meant))) {
+            fault = row.fault(MovementColumns.CODE, "capture.keyboard");
+        } else if (LabelText.hasSeveral(typed)) {
+            return row.fault(MovementColumns.CODE, "capture.several-labels").withCode("SEVERAL_LABELS");
+        } else if (serial.matches("[0-9A-Za-z]+")
+                && serial.length() != Code.LENGTH
+                && !CUT_SSCC.matcher(typed).matches()) {
+            fault = row.fault(MovementColumns.CODE, "movements.code-length", serial.length(), Code.LENGTH);
+        }
+        return fault.withCode(CODE_MISTYPED.name()).withSuggestion(meant);
+    }
+
+    /** The code for the key of any other fault: NOT_RELEASED for capture.not-released. */
+    static String codeOf(String key) {
+        return key.equals("capture.lot-form")
+                ? LOT.name()
+                : key.substring(key.indexOf('.') + 1).toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.lot.DayColumns;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Reads the lot of each released item and its days, from columns and from the item's scanned label. */
+public final class ReleaseColumns {
+    public static final String LOT = "lot";
+
+    private record Reading(Action.Release release, List<FieldFault> faults) {}
+
+    private final DayColumns days;
+    private final Map<List<String>, Reading> readings = new HashMap<>();
+
+    public ReleaseColumns(FileCheck check) {
+        days = new DayColumns(check);
+    }
+
+    public Action.Release read(FieldRow row, LabelText label, Consumer<FieldFault> faults) {
+        Reading reading = readings.computeIfAbsent(
+                List.of(
+                        row.text(LOT),
+                        row.text(LotForm.MADE),
+                        row.text(LotForm.EXPIRES),
+                        row.text(LotForm.BEST_BEFORE),
+                        label.lot(),
+                        label.made(),
+                        label.expires(),
+                        label.bestBefore()),
+                first -> read(row, label));
+        reading.faults().forEach(fault -> faults.accept(fault.inLine(row.line())));
+        return reading.release();
+    }
+
+    private Reading read(FieldRow row, LabelText label) {
+        List<FieldFault> faults = new ArrayList<>();
+        Action.Release release = LabelledRelease.of(
+                Action.Release.of(row.text(LOT), days.days(row, faults::add)),
+                label,
+                refusal -> faults.add(FieldFault.worded(LOT, refusal.code(), refusal::sentence)));
+        if (release.lot()
+                .filter(lot -> !Lots.isLabel(lot) || Table.isError(lot))
+                .isPresent()) {
+            faults.add(FieldFault.of(LOT, "movements.fault.LOT").withCode("capture.lot-form"));
+        } else if (release.lot().isEmpty()
+                && release.days().expires().or(release.days()::bestBefore).isPresent()) {
+            faults.add(FieldFault.of(LOT, "capture.expiry-needs-lot"));
+        }
+        return new Reading(release, faults);
+    }
+
+    public static RowChange describe(RowChange change, Action.Release release) {
+        LotDays days = release.days();
+        return change.with(LOT, release.lot().map(Lots::tidy).orElse(""))
+                .with(LotForm.MADE, LotDays.text(days.made()))
+                .with(LotForm.EXPIRES, LotDays.text(days.expires()))
+                .with(LotForm.BEST_BEFORE, LotDays.text(days.bestBefore()));
+    }
+}

@@ -1,0 +1,58 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Compares the lots that the rows of one file state with the brand's own, and with each other. */
+public final class StatedLots {
+    private record LotName(String product, String label) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Lots lots;
+    private final Map<LotName, LotDays> days = new HashMap<>();
+    private final Map<Map.Entry<String, Action.Release>, Optional<FieldFault>> faults = new HashMap<>();
+
+    public StatedLots(UnitOfWork unitOfWork, Lots lots) {
+        this.unitOfWork = unitOfWork;
+        this.lots = lots;
+    }
+
+    public Optional<FieldFault> add(String product, Action.Release release) {
+        return release.lot()
+                .flatMap(label -> faults.computeIfAbsent(
+                        Map.entry(product, release),
+                        first -> unitOfWork.readDatabaseOf(
+                                unitOfWork.user().organisation(),
+                                session -> add(session, product, label, release.days()))));
+    }
+
+    private Optional<FieldFault> add(Session session, String product, String label, LotDays stated) {
+        Optional<ProductionLot> stored = lots.find(session, product, label);
+        LotName name = new LotName(product, Lots.tidy(label).toLowerCase(Locale.ROOT));
+        LotDays known = days.getOrDefault(name, stored.map(ProductionLot::days).orElse(LotDays.NONE));
+        days.put(name, known.or(stated));
+        return LabelledRelease.contradiction(label, known, stated)
+                .map(refusal -> FieldFault.worded(
+                        stated.expires().isPresent() ? LotForm.EXPIRES : LotForm.BEST_BEFORE,
+                        refusal.code(),
+                        refusal::sentence))
+                .or(() -> stored.isEmpty() ? Lots.damagedBySpreadsheet(session, product, label) : Optional.empty());
+    }
+
+    /** Gives the lots the days that they lack. A release does that itself; this is for items that were released before. */
+    public void store(Session session) {
+        days.forEach((name, stated) -> lots.find(session, name.product(), name.label())
+                .ifPresent(lot -> lots.addDays(session, lot.id(), stated)));
+    }
+}

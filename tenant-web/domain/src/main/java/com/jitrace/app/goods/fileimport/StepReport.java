@@ -1,0 +1,128 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Translated;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Reports checked steps as the faults, notes and changes of their file.
+ *
+ * @param partyName gives the name of a party by its id
+ */
+public record StepReport(FileCheck check, UnaryOperator<String> partyName) {
+    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
+
+    void add(CheckedSteps steps) {
+        steps.refusals().forEach((line, refused) -> check.fault(fault(line, refused)));
+        List<Step> good = steps.accepted();
+        good.forEach(step -> check.row(step.row(), RowEffect.ADD, () -> describe(step)));
+        long untimed = good.stream().filter(step -> step.at().isEmpty()).count();
+        if (untimed > 0) {
+            check.note(Sentence.of("table.untimed", untimed));
+        }
+        good.stream()
+                .filter(step -> step.at().isPresent())
+                .findFirst()
+                .ifPresent(step -> check.note(Sentence.of(
+                        "table.times",
+                        MovementImporter.zone(check.options()),
+                        check.file().cell(step.row(), MovementColumns.AT),
+                        time(step))));
+        if (!steps.openedUnits().isEmpty()) {
+            check.note(Sentence.of("table.opened", String.join(", ", steps.openedUnits())));
+        }
+        check.addFindings(steps.findings());
+    }
+
+    /** What the engine has recorded, as the outcome of an import. */
+    public static ListOutcome outcome(Recorded recorded) {
+        return switch (recorded) {
+            case Recorded.Waiting waiting -> new ListOutcome.Stored(List.of(), waiting.items(), 0, waiting.outboxIds());
+            case Recorded.NotRecorded not ->
+                ListOutcome.NotStored.of("", not.refusals().getFirst().code());
+        };
+    }
+
+    private static RowChange withPlace(RowChange change, Optional<PlaceInput> where) {
+        return where.map(place -> change.with(
+                        "place", Translated.by(language -> Regions.withCity(place.city(), place.region(), language))))
+                .orElse(change);
+    }
+
+    private FieldFault fault(int line, CheckedSteps.RefusedStep refused) {
+        Refusal refusal = refused.refusal();
+        String field = cause(refused);
+        String goods = check.file().cell(line, field);
+        return FieldFault.worded(
+                        field,
+                        MovementProblem.codeOf(refusal.code()),
+                        texts -> refusal.blocked()
+                                .map(one -> refusal.sentence(
+                                        texts,
+                                        goods,
+                                        1,
+                                        one.why() == BlockReason.UNDER_WAY
+                                                ? partyName.apply(one.other())
+                                                : one.other()))
+                                .orElseGet(() -> refusal.sentence(texts)))
+                .inLine(line);
+    }
+
+    /** The cell that has to change. */
+    private String cause(CheckedSteps.RefusedStep refused) {
+        if (refused.ofTarget()) {
+            return MovementColumns.INTO;
+        } else if (refused.refusal().region().isPresent()) {
+            return check.file().has(MovementColumns.REGION) ? MovementColumns.REGION : MovementColumns.CITY;
+        }
+        return check.file().has(refused.refusal().subject()) ? refused.refusal().subject() : MovementColumns.CODE;
+    }
+
+    private RowChange describe(Step step) {
+        Selection.Found goods = (Selection.Found) step.goods();
+        RowChange change = withPlace(
+                        RowChange.of(
+                                goods.items().isEmpty()
+                                        ? goods.units().getFirst()
+                                        : goods.items().getFirst().code().inFives()),
+                        step.where())
+                .with(MovementColumns.AT, time(step))
+                .withAll(Map.of(), step.values());
+        return switch (step.action()) {
+            case Action.Release release -> ReleaseColumns.describe(change, release);
+            case Action.Pack pack -> change.with(MovementColumns.INTO, pack.unit());
+            case Action.Ship ship ->
+                change.with(MovementColumns.TO, partyName.apply(ship.to()))
+                        .with(MovementColumns.ORDER, ship.advice().order())
+                        .with(MovementColumns.DESPATCH, ship.advice().despatch());
+            case Action.PackStep business -> change.with(MovementColumns.STEP, business.name());
+            default -> change;
+        };
+    }
+
+    private String time(Step step) {
+        return step.at()
+                .map(at -> MINUTE.format(Instant.ofEpochMilli(at).atZone(MovementImporter.zone(check.options()))))
+                .orElse("");
+    }
+}

@@ -1,0 +1,107 @@
+package com.jitrace.app.goods.lot;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Translated;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Imports the days and attributes of lots. This is the only file that can change a day which a lot has already. */
+@ApplicationScoped
+public class LotImporter implements Importer {
+    public static final String KIND = "lots";
+    static final int ROWS_MAX = 500;
+    private static final String PRODUCT = "product";
+    private static final String LOT = "lot";
+
+    private final DatingLots dating;
+
+    @Inject
+    LotImporter(DatingLots dating) {
+        this.dating = dating;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, fields()).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return fields();
+    }
+
+    private List<FileField> fields() {
+        List<FileField> fields = new ArrayList<>(List.of(
+                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN)),
+                FileField.of(LOT, Header.LOT).required()));
+        fields.addAll(DayColumns.FIELDS);
+        dating.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
+        return fields;
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        if (!check.file().has(PRODUCT)) {
+            throw new UnreadableTable("import.column-missing", "gtin");
+        }
+        check.askAbout(Header.SERIAL, Header.LOT, Header.EXPIRES, Header.BEST_BEFORE);
+        check.askAboutStatus();
+        DayColumns days = new DayColumns(check);
+        List<DatingLots.Typed> rows =
+                check.wholeRows().stream().map(row -> typed(row, days)).toList();
+        dating.preview(rows, check::fault).forEach(lot -> describe(lot, check));
+        return run -> dating.store(rows, run);
+    }
+
+    private static DatingLots.Typed typed(FieldRow row, DayColumns days) {
+        Map<String, String> values = row.values();
+        values.keySet().removeAll(Set.of(PRODUCT, LOT));
+        values.putAll(days.of(row));
+        return new DatingLots.Typed(row.line(), new LotForm(row.text(PRODUCT), row.text(LOT), values));
+    }
+
+    private static void describe(DatingLots.Checked lot, FileCheck check) {
+        LotDays before = lot.known().map(ProductionLot::days).orElse(LotDays.NONE);
+        String label = lot.known().map(ProductionLot::label).orElseGet(() -> Lots.tidy(lot.label()));
+        if (before.expires().isPresent() && !before.expires().equals(lot.days().expires())) {
+            check.note(Sentence.of(
+                    "lots.expiry-changes",
+                    label,
+                    LotDays.text(before.expires()),
+                    LotDays.text(lot.days().expires())));
+        }
+        String product = check.file().cell(lot.line(), PRODUCT);
+        check.row(
+                lot.line(),
+                lot.known().isEmpty(),
+                RowChange.of(label + " · " + Gtin.read(product).map(Gtin::value).orElse(product))
+                        .withAll(before.texts(), lot.days().texts())
+                        .withAll(lot.known().map(ProductionLot::attributes).orElse(Map.of()), lot.attributes()));
+    }
+}

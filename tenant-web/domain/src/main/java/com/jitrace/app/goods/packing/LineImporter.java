@@ -1,0 +1,184 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.fileimport.StatedLots;
+import com.jitrace.app.goods.fileimport.StepReport;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Imports a line's file of items, cases and pallets. A job records all of it or nothing. */
+@ApplicationScoped
+public class LineImporter implements Importer {
+    public static final String KIND = "packing";
+    // the facts of a check
+    public static final String ITEMS = "items";
+    public static final String CASES = "cases";
+    public static final String PALLETS = "pallets";
+    static final int ROWS_MAX = 100_000;
+
+    private final UnitOfWork unitOfWork;
+    private final CheckingPackings checking;
+    private final RecordingMovements movements;
+    private final Lots lots;
+    private final UnitLabels labels;
+
+    @Inject
+    LineImporter(
+            UnitOfWork unitOfWork,
+            CheckingPackings checking,
+            RecordingMovements movements,
+            Lots lots,
+            UnitLabels labels) {
+        this.unitOfWork = unitOfWork;
+        this.checking = checking;
+        this.movements = movements;
+        this.lots = lots;
+        this.labels = labels;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, LineFile.FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return LineFile.FIELDS;
+    }
+
+    @Override
+    public boolean needsJob() {
+        return true;
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        List<PackedItem> items = new LineFile(check).items();
+        if (items.isEmpty() && check.isGood()) {
+            throw new UnreadableTable("movements.nothing");
+        }
+        Set<String> cases = items.stream().map(item -> item.inCase().value()).collect(Collectors.toSet());
+        Map<String, String> before = unitOfWork.inOwnDatabase(session -> labels.units(session, cases));
+        Map<Code, IssuedItem> own =
+                checking.ownItems(items.stream().map(PackedItem::code).toList());
+        StatedLots stated = new StatedLots(unitOfWork, lots);
+        items.forEach(item -> Optional.ofNullable(own.get(item.code()))
+                .flatMap(issued -> stated.add(issued.productId(), item.release()))
+                .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
+        CheckingPackings.Plan plan = checking.ofItems(
+                items.stream().filter(item -> !check.hasFault(item.line())).toList(),
+                own,
+                PlaceOption.in(check.options()));
+        report(items, plan, check);
+        check.setFact(CASES, cases.size());
+        return run -> movements.record(
+                plan.steps(),
+                (session, write) -> run.whole(session, () -> {
+                    Optional<String> taken = takenMeanwhile(session, cases, before);
+                    if (taken.isPresent()) {
+                        return ListOutcome.NotStored.of(LineFile.CASE, "line.number-in-use", taken.get());
+                    }
+                    stated.store(session);
+                    return StepReport.outcome(write.get());
+                }));
+    }
+
+    private static void report(List<PackedItem> items, CheckingPackings.Plan plan, FileCheck check) {
+        plan.refusals()
+                .forEach((line, refusal) ->
+                        check.fault(FieldFault.worded(fieldOf(refusal), refusal.publicCode(), refusal::sentence)
+                                .inLine(line)));
+        items.forEach(item -> check.row(
+                item.line(),
+                RowEffect.ADD,
+                () -> ReleaseColumns.describe(
+                        RowChange.of(item.code().inFives())
+                                .with(LineFile.CASE, item.inCase().value())
+                                .with(
+                                        LineFile.PALLET,
+                                        item.pallet().map(Sscc::value).orElse("")),
+                        item.release())));
+        check.addFindings(plan.steps().findings());
+        check.setFact(ITEMS, items.size());
+        check.setFact(
+                PALLETS,
+                items.stream()
+                        .flatMap(item -> item.pallet().stream())
+                        .distinct()
+                        .count());
+    }
+
+    private static String fieldOf(Refusal refusal) {
+        return switch (refusal.code()) {
+            case "line.number-in-use" -> LineFile.CASE;
+            case "line.other-lot" -> ReleaseColumns.LOT;
+            default ->
+                refusal.blocked().filter(one -> !one.goods().isItems()).isPresent() ? LineFile.PALLET : LineFile.CODE;
+        };
+    }
+
+    /** A file that was sent twice has two jobs, which pass their checks side by side. They take turns by locking one row, and the second stops here. */
+    private Optional<String> takenMeanwhile(Session session, Set<String> cases, Map<String, String> before) {
+        Sql.of("INSERT INTO packing_file (id, content) VALUES ('turn', '') ON DUPLICATE KEY UPDATE id = id")
+                .execute(session);
+        return labels.units(session, cases).keySet().stream()
+                .filter(number -> !before.containsKey(number))
+                .findFirst();
+    }
+
+    /** Each stored row is its line, followed by the cells; only the lot can have commas. */
+    @Override
+    public Table adopt(Session session, CanonicalJson parameters) {
+        List<String> header = List.of(LineFile.CODE, LineFile.CASE, LineFile.PALLET, ReleaseColumns.LOT);
+        List<List<String>> rows =
+                Sql.of("SELECT content FROM packing_file WHERE id = ?", parameters.text("file")).texts(session).stream()
+                        .flatMap(String::lines)
+                        .map(row -> List.of(row.split(",", header.size() + 1)))
+                        .toList();
+        Sql.of("DELETE FROM packing_file WHERE id = ?", parameters.text("file")).execute(session);
+        return new Table(
+                header,
+                rows.stream().map(row -> row.subList(1, row.size())).toList(),
+                rows.stream().map(row -> Integer.valueOf(row.getFirst())).toList(),
+                List.of());
+    }
+}

@@ -1,0 +1,152 @@
+package com.jitrace.app.goods.printing;
+
+import com.jitrace.app.goods.code.BatchCodes;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.WrittenNumber;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reports a print run from a list of its wasted labels, or from an inspection log that has the status of each label. */
+@ApplicationScoped
+public class WasteImporter implements Importer {
+    public static final String KIND = "waste";
+    /** The option with the id of the print order. */
+    public static final String ORDER = "order";
+
+    static final int ROWS_MAX = 100_000;
+    private static final String PRINTED = "printed";
+    private static final String LABEL = "label";
+    private static final String LAST = "last";
+    private static final String STATUS = "status";
+    private static final List<FileField> FIELDS = List.of(
+            FileField.of(LABEL, Header.CODE, Header.SERIAL, Header.LINK, Header.LABEL_NUMBER, Header.FIRST)
+                    .required(),
+            FileField.of(LAST, Header.LAST),
+            FileField.of(STATUS, Header.STATUS, Header.REJECTED));
+
+    private final PrintOrderBook book;
+    private final ReportingPrints reporting;
+
+    @Inject
+    WasteImporter(PrintOrderBook book, ReportingPrints reporting) {
+        this.book = book;
+        this.reporting = reporting;
+    }
+
+    /** @param printed the number of good labels */
+    public static ImportOptions options(String order, String printed) {
+        return ImportOptions.of(ORDER, order).with(PRINTED, printed);
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return FIELDS;
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        PrintOrder order = book.find(check.options().text(ORDER))
+                .filter(reporting::takesReport)
+                .orElseThrow(() -> new UnreadableTable("print.no-report"));
+        BatchCodes codes = book.at(order.brand(), rows -> reporting.codesOf(rows, order));
+        int printed = WrittenNumber.count(check.options().text(PRINTED)).orElse(0);
+        check.askAboutStatus();
+        List<String> ranges = ranges(wasted(check, order, codes));
+        if (ranges.size() > WasteList.ENTRIES_MAX) {
+            throw new UnreadableTable("print.too-many-entries", WasteList.ENTRIES_MAX);
+        }
+        if (check.isGood()) {
+            WasteList.read(ranges, order, codes).faults(order, printed).forEach(check::fault);
+        }
+        // the order is in its brand's database, so the report cannot share a transaction with a printer's file
+        return run -> switch (reporting.report(order.id(), printed, ranges)) {
+            case PrintOutcome.Done<PrintOrder> done ->
+                new ListOutcome.Stored(
+                        List.of(order.id()), done.value().wasted().count(), 0, List.of());
+            case PrintOutcome.Refused<PrintOrder> refused -> new ListOutcome.NotStored(refused.faults());
+            case PrintOutcome.Unknown<PrintOrder> unknown -> ListOutcome.NotStored.of("", "print.no-report");
+        };
+    }
+
+    /** The last row about a label counts, because a label can be printed again. */
+    private static BitSet wasted(FileCheck check, PrintOrder order, BatchCodes codes) {
+        Function<String, RowStatus> statuses =
+                check.file().has(STATUS) ? RowStatus.below(check.file().header(STATUS)) : cell -> RowStatus.BAD;
+        BitSet wasted = new BitSet();
+        for (FieldRow row : check.wholeRows()) {
+            String entry = number(row.text(LABEL)) + (row.text(LAST).isEmpty() ? "" : "-" + number(row.text(LAST)));
+            RowStatus status = statuses.apply(row.text(STATUS));
+            if (status == RowStatus.UNCLEAR) {
+                check.fault(row.fault(STATUS, "table.status-unclear", row.text(STATUS)));
+            }
+            WasteList.labels(entry, order, codes)
+                    .ifPresentOrElse(
+                            labels -> {
+                                wasted.set(labels.first(), labels.last() + 1, status == RowStatus.BAD);
+                                check.row(
+                                        row.line(),
+                                        status == RowStatus.BAD ? RowEffect.ADD : RowEffect.KEEP,
+                                        () -> RowChange.of(Translated.by(language -> labels.in(Texts.in(language))))
+                                                .with(
+                                                        STATUS,
+                                                        Translated.of(
+                                                                status == RowStatus.BAD
+                                                                        ? "print.wasted"
+                                                                        : "print.good")));
+                            },
+                            () -> check.fault(row.fault(LABEL, "print.not-of-order", entry)));
+        }
+        return wasted;
+    }
+
+    private static String number(String cell) {
+        return WrittenNumber.count(cell)
+                .map(String::valueOf)
+                .orElseGet(() -> WasteList.withoutThousands(Spelling.plain(cell)));
+    }
+
+    /** As labels count them, from 1. */
+    private static List<String> ranges(BitSet indexes) {
+        List<String> ranges = new ArrayList<>();
+        for (int first = indexes.nextSetBit(0); first >= 0; first = indexes.nextSetBit(indexes.nextClearBit(first))) {
+            ranges.add((first + 1) + "-" + indexes.nextClearBit(first));
+        }
+        return ranges;
+    }
+}

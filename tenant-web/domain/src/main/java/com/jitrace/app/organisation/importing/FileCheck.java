@@ -1,0 +1,252 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.text.Sentence;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Collects what an {@link Importer} finds in a file. All rows are counted, but only those that will be shown are described. */
+public final class FileCheck {
+    /** The code of the fault that each row of a repeated list of events has. */
+    public static final String SENT_BEFORE = "SENT_BEFORE";
+
+    private static final int FAULTS_MAX = 100_000;
+    private static final int NOTES_OF_A_KIND_MAX = 5;
+
+    /** The rows to describe. */
+    public record Window(int offset, int rowsMax) {
+        public static final Window NONE = new Window(0, 0);
+    }
+
+    public record ShownRow(int line, RowEffect effect, RowChange change) {}
+
+    private final FieldFile file;
+    private final ImportOptions options;
+    private final Window window;
+    private final Optional<JobRun> job;
+    private final List<FieldFault> faults = new ArrayList<>();
+    private final List<PackFinding> findings = new ArrayList<>();
+    private final BitSet faultyLines = new BitSet();
+    private final Set<Integer> unclearColumns = new HashSet<>();
+    private final Set<Sentence> notes = new LinkedHashSet<>();
+    private final Map<RowEffect, Integer> counts = new EnumMap<>(RowEffect.class);
+    private final Map<Integer, ShownRow> shown = new TreeMap<>();
+    private final Map<String, String> facts = new HashMap<>();
+    private Optional<FieldFault> commitFault = Optional.empty();
+
+    FileCheck(FieldFile file, ImportOptions options, Window window, Optional<JobRun> job) {
+        this.file = file;
+        this.options = options;
+        this.window = window;
+        this.job = job;
+        faults.addAll(file.faults());
+    }
+
+    /** For a check that describes no rows. */
+    public static FileCheck of(FieldFile file, ImportOptions options) {
+        return new FileCheck(file, options, Window.NONE, Optional.empty());
+    }
+
+    public FieldFile file() {
+        return file;
+    }
+
+    public ImportOptions options() {
+        return options;
+    }
+
+    /** Whether a job repeats the check of a file that was accepted. */
+    public boolean isInJob() {
+        return job.isPresent();
+    }
+
+    /** The check is the first half of a job. */
+    public void progress(int rowsChecked) {
+        job.ifPresent(run -> run.progress(rowsChecked / 2, rowCount()));
+    }
+
+    /** The rows that have as many cells as the header; the others are reported as faults. */
+    public List<FieldRow> wholeRows() {
+        file.rows()
+                .filter(row -> !row.isWhole())
+                .forEach(row ->
+                        fault(row.fault("", "import.wrong-number-of-cells").withCode("list.cells")));
+        return file.rows().filter(FieldRow::isWhole).toList();
+    }
+
+    /** Makes an unused column with one of these headers a fault, until it is matched or left out on purpose. */
+    public void askAbout(Header... headers) {
+        Stream.of(headers).flatMap(file::undecided).forEach(column -> askAbout(column, cell -> true));
+    }
+
+    /** The same for a column of statuses, unless all of them are good. */
+    public void askAboutStatus() {
+        file.undecided(Header.STATUS.or(Header.REJECTED)).forEach(column -> {
+            Function<String, RowStatus> status = RowStatus.below(file.table().name(column));
+            askAbout(column, cell -> status.apply(cell) != RowStatus.GOOD);
+        });
+    }
+
+    private void askAbout(int column, Predicate<String> matters) {
+        file.table()
+                .cells(column)
+                .filter(cell -> !cell.isEmpty() && matters.test(cell))
+                .findFirst()
+                .ifPresent(cell -> {
+                    markUnclear(column);
+                    fault(FieldFault.of("", "table.column-unclear", file.table().name(column), cell));
+                });
+    }
+
+    public void markUnclear(int column) {
+        unclearColumns.add(column);
+    }
+
+    public boolean isUnclear(int column) {
+        return column >= 0 && (unclearColumns.contains(column) || file.isRepeated(column));
+    }
+
+    public void fault(FieldFault fault) {
+        if (fault.line() > 0) {
+            faultyLines.set(fault.line());
+        }
+        if (faults.size() < FAULTS_MAX || fault.line() == 0) {
+            faults.add(fault.value().isEmpty() ? fault.withValue(file.cell(fault.line(), fault.field())) : fault);
+        }
+    }
+
+    /** A fault that counts only at the commit, because it depends on what is chosen then. */
+    public void faultOfCommit(FieldFault fault) {
+        commitFault = Optional.of(fault);
+    }
+
+    /** A commit would only repeat the earlier answer, also for goods that have come back since. */
+    void refuseAsSentBefore() {
+        file.rows()
+                .filter(row -> !hasFault(row.line()))
+                .forEach(row -> fault(row.fault("", "movements.fault.SENT_BEFORE")
+                        .withCode(SENT_BEFORE)
+                        .withValue(row.text("code"))));
+        counts.clear();
+        shown.clear();
+    }
+
+    /** Only the first few with the same text are kept. */
+    public void note(Sentence note) {
+        if (notes.stream().filter(one -> one.key().equals(note.key())).count() < NOTES_OF_A_KIND_MAX) {
+            notes.add(note);
+        }
+    }
+
+    /** Industry packs' warnings and notes about the rows; they are notes of the file too. */
+    public void addFindings(List<PackFinding> more) {
+        findings.addAll(more);
+        more.forEach(finding -> notes.add(Sentence.ofPack(finding.text())));
+    }
+
+    List<PackFinding> findings() {
+        return List.copyOf(findings);
+    }
+
+    /** For a note that gives one example. */
+    public void noteOnce(Sentence note) {
+        if (notes.stream().noneMatch(one -> one.key().equals(note.key()))) {
+            notes.add(note);
+        }
+    }
+
+    /** Reports a row's effect, unless it has a fault already. */
+    public void row(int line, RowEffect effect, Supplier<RowChange> change) {
+        if (hasFault(line)) {
+            return;
+        }
+        counts.merge(effect, 1, Integer::sum);
+        int place = file.table().row(line) - 1 - window.offset();
+        if (place >= 0 && place < window.rowsMax()) {
+            shown.put(line, new ShownRow(line, effect, change.get()));
+        }
+    }
+
+    /** The same for a row that adds, changes or repeats a stored thing. */
+    public void row(int line, boolean isNew, RowChange change) {
+        RowEffect onKnown = change.values().isEmpty() ? RowEffect.KEEP : RowEffect.CHANGE;
+        row(line, isNew ? RowEffect.ADD : onKnown, () -> change);
+    }
+
+    /** Keeps a result that only this kind of file has, for its answer. */
+    public void setFact(String name, Object value) {
+        facts.put(name, value.toString());
+    }
+
+    public String fact(String name) {
+        return facts.getOrDefault(name, "");
+    }
+
+    public boolean hasFault(int line) {
+        return faultyLines.get(line);
+    }
+
+    public boolean isGood() {
+        return faults.isEmpty();
+    }
+
+    /** By line. */
+    public List<FieldFault> faults() {
+        return faults.stream().sorted(Comparator.comparingInt(FieldFault::line)).toList();
+    }
+
+    /** The first fault that leaving out rows cannot remove. */
+    public Optional<FieldFault> faultOfFile() {
+        return faults.stream().filter(fault -> fault.line() == 0).findFirst();
+    }
+
+    Optional<FieldFault> commitFault() {
+        return commitFault;
+    }
+
+    /** The first row below the header is 1. */
+    public List<Integer> faultyRows() {
+        return faultyLines.stream().mapToObj(file.table()::row).toList();
+    }
+
+    public List<Sentence> notes() {
+        return Stream.concat(file.notes().stream(), notes.stream()).toList();
+    }
+
+    public int rowCount() {
+        return file.table().rows().size();
+    }
+
+    public int count(RowEffect effect) {
+        return counts.getOrDefault(effect, 0);
+    }
+
+    public int rowsToRecord() {
+        return count(RowEffect.ADD) + count(RowEffect.CHANGE);
+    }
+
+    public List<ShownRow> shown() {
+        return List.copyOf(shown.values());
+    }
+}

@@ -1,0 +1,110 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.Table;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Records staged files of every kind in the background. A job checks its file again, because the data may have changed while it waited. */
+@ApplicationScoped
+public class ImportJobs implements JobHandler {
+    /** The parameter of a job that has the id of its file. */
+    public static final String FILE = "import";
+
+    private final UnitOfWork unitOfWork;
+    private final Importers importers;
+    private final Jobs jobs;
+
+    @Inject
+    ImportJobs(UnitOfWork unitOfWork, Importers importers, Jobs jobs) {
+        this.unitOfWork = unitOfWork;
+        this.importers = importers;
+        this.jobs = jobs;
+    }
+
+    ImportOutcome.Receipt start(StagedFiles files, String id, FileCheck check) {
+        StagedFile file = files.lock(id);
+        Importer importer = importers.of(file.kind());
+        return files.committed(file, importer)
+                .map(other -> ImportOutcome.Receipt.repeated(other, files))
+                .orElseGet(() -> {
+                    Job job = jobs.start(
+                            files.session(),
+                            new JobRequest(
+                                    file.kind(),
+                                    String.valueOf(check.rowsToRecord()),
+                                    check.options().with(FILE, id).json(),
+                                    check.rowCount()));
+                    files.start(file, importer, job.id(), check.faultyRows());
+                    return ImportOutcome.Receipt.of(files.lock(id), check);
+                });
+    }
+
+    @Override
+    public String kind() {
+        return FILE;
+    }
+
+    @Override
+    public boolean handles(String kind) {
+        return importers.find(kind).isPresent();
+    }
+
+    @Override
+    public JobResult run(JobRun run) {
+        Importer importer = importers.of(run.kind());
+        StagedFile file = unitOfWork.inOwnDatabase(session -> fileOf(run, importer, new StagedFiles(session)));
+        Table table = unitOfWork.inOwnDatabase(session -> new StagedFiles(session).table(file.id()));
+        JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
+        if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
+            return finished;
+        }
+        CheckedFile checked = CheckedFile.of(
+                importer,
+                table,
+                file.choices(),
+                file.options().and(new ImportOptions(run.parameters())),
+                FileCheck.Window.NONE,
+                Optional.of(run));
+        ImportOutcome outcome = checked.refusal(importer)
+                .<ImportOutcome>map(ImportOutcome.Refused::new)
+                .orElseGet(() -> new StagedRun(unitOfWork, importer, file.id(), checked, Optional.of(run)).record());
+        return outcome instanceof ImportOutcome.Refused refused ? notDone(refused.fault()) : finished;
+    }
+
+    private StagedFile fileOf(JobRun run, Importer importer, StagedFiles files) {
+        return files.find(run.parameters().optionalText(FILE).orElse(run.id()))
+                .orElseGet(() -> files.add(
+                        run.id(),
+                        run.kind(),
+                        new ImportOptions(run.parameters()),
+                        "",
+                        importer.adopt(files.session(), run.parameters()).text(),
+                        run.who().accountId(),
+                        unitOfWork.now()));
+    }
+
+    /** A job keeps one argument of its reason. The file's page shows a longer one. */
+    private static JobResult notDone(FieldFault fault) {
+        List<String> arguments = fault.why().arguments();
+        return arguments.size() > 1 || fault.line() > 0
+                ? new JobResult.NotDone("import.stopped", "")
+                : new JobResult.NotDone(fault.why().key(), String.join("", arguments));
+    }
+
+    @Override
+    public void givenUp(Session session, CanonicalJson parameters) {
+        parameters.optionalText(FILE).ifPresent(new StagedFiles(session)::reopen);
+    }
+}

@@ -1,0 +1,65 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.chain.entry.CanonicalJson;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** One kind of file. Implementations are application-scoped beans, and are called outside transactions in the name of a user with one of their roles. */
+public interface Importer {
+
+    /** Records what a check has found good. */
+    @FunctionalInterface
+    interface Writer {
+        /** For a check that has found a fault of the whole file. */
+        Writer NOTHING = run -> ListOutcome.Stored.NOTHING;
+
+        ListOutcome write(ImportRun run);
+    }
+
+    /** Also the kind of its jobs. */
+    String kind();
+
+    Set<Role> roles();
+
+    Table read(byte[] bytes, ImportOptions options) throws UnreadableTable;
+
+    List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable;
+
+    /** Reports each row's faults or effect, and stores nothing. */
+    Writer check(FileCheck check) throws UnreadableTable;
+
+    /** Whether a program may send a header without rows. */
+    default boolean mayBeEmpty() {
+        return false;
+    }
+
+    /** Whether even a small file is recorded by a job. */
+    default boolean needsJob() {
+        return false;
+    }
+
+    /**
+     * Present for a list of events, such as sales: the same file is recorded only once under this name, and its faulty rows can be left out. Any other
+     * file is taken whole or not at all.
+     */
+    default Optional<String> recordedOnceAs(ImportOptions options) {
+        return Optional.empty();
+    }
+
+    /** Whether a corrected file counts as another one, so that its rows can follow those of the uploaded one. */
+    default boolean isNewAfterCorrection() {
+        return false;
+    }
+
+    /** Takes over the rows of a job that release ca2e72b4 started without a staged file. */
+    default Table adopt(Session session, CanonicalJson parameters) {
+        throw new IllegalStateException("jobs of kind " + kind() + " always name a staged file");
+    }
+}

@@ -1,0 +1,113 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks a program's file and records it in the same request, or only says what it would change. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class ImportingAtOnce {
+
+    /** @param ignored the headers of the columns that are left out on purpose */
+    public record FileRequest(String kind, ImportOptions options, List<String> ignored) {}
+
+    /** @param job that records the file; the outcome then counts what it is going to do */
+    public record Imported(FileCheck check, ListOutcome outcome, Optional<String> job) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Importers importers;
+    private final ImportJobs jobs;
+
+    @Inject
+    ImportingAtOnce(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs) {
+        this.unitOfWork = unitOfWork;
+        this.importers = importers;
+        this.jobs = jobs;
+    }
+
+    public FileCheck dryRun(FileRequest request, byte[] bytes, FileCheck.Window window) {
+        try (TableSlot slot = new TableSlot()) {
+            return check(request, bytes, window, slot).check();
+        } catch (UnreadableTable e) {
+            return unreadable(e);
+        }
+    }
+
+    /** @param rowsAtOnceMax for more rows a job is started */
+    public Imported take(FileRequest request, byte[] bytes, int rowsAtOnceMax) {
+        try (TableSlot slot = new TableSlot()) {
+            CheckedFile checked = check(request, bytes, FileCheck.Window.NONE, slot);
+            FileCheck check = checked.check();
+            if (!check.isGood()) {
+                return refused(check);
+            }
+            return check.rowsToRecord() > 0 && checked.needsJob(importers.of(request.kind()), rowsAtOnceMax)
+                    ? start(request, bytes, check)
+                    : new Imported(check, checked.writer().write(ImportRun.DIRECT), Optional.empty());
+        } catch (UnreadableTable e) {
+            return refused(unreadable(e));
+        }
+    }
+
+    private CheckedFile check(FileRequest request, byte[] bytes, FileCheck.Window window, TableSlot slot)
+            throws UnreadableTable {
+        Importer importer = importers.of(request.kind());
+        Table table = slot.holding(importer.read(bytes, request.options()));
+        if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
+            throw new UnreadableTable("table.empty");
+        }
+        return CheckedFile.of(
+                importer,
+                table,
+                ColumnChoices.leavingOut(table, request.ignored()),
+                request.options(),
+                window,
+                Optional.empty());
+    }
+
+    private Imported start(FileRequest request, byte[] bytes, FileCheck check) throws UnreadableTable {
+        Table table = check.file().table();
+        String content = StagedFiles.content(table);
+        String id = unitOfWork.newId();
+        String job = unitOfWork.inOwnDatabase(session -> {
+            StagedFiles files = new StagedFiles(session);
+            files.add(
+                    id,
+                    request.kind(),
+                    request.options(),
+                    Hash.over(bytes).hex(),
+                    content,
+                    unitOfWork.user().accountId(),
+                    unitOfWork.now());
+            files.choose(id, ColumnChoices.leavingOut(table, request.ignored()));
+            return jobs.start(files, id, check).file().job();
+        });
+        return new Imported(
+                check,
+                new ListOutcome.Stored(
+                        List.of(job), check.count(RowEffect.ADD), check.count(RowEffect.CHANGE), List.of()),
+                Optional.of(job));
+    }
+
+    private static FileCheck unreadable(UnreadableTable cause) {
+        FileCheck check = FileCheck.of(FieldFile.EMPTY, ImportOptions.NONE);
+        check.fault(cause.fault());
+        return check;
+    }
+
+    private static Imported refused(FileCheck check) {
+        return new Imported(check, new ListOutcome.NotStored(check.faults()), Optional.empty());
+    }
+}

@@ -1,0 +1,202 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Term;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.Corrections;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Imports a file step by step: it is uploaded, previewed, corrected, and committed once, however often the request is repeated. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class ImportingFiles {
+    private static final Duration KEPT = Duration.ofDays(30);
+    private static final Duration REMINDED_FOR = Duration.ofDays(1);
+
+    /** Says what to change in a file as it is read now. */
+    @FunctionalInterface
+    public interface Corrector {
+        Corrections of(FieldFile file) throws UnreadableTable;
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final Importers importers;
+    private final ImportJobs jobs;
+
+    @Inject
+    ImportingFiles(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs) {
+        this.unitOfWork = unitOfWork;
+        this.importers = importers;
+        this.jobs = jobs;
+    }
+
+    /** Reads and stages a file, and returns its id. */
+    public String upload(String kind, byte[] bytes, ImportOptions options) throws UnreadableTable {
+        Importer importer = importers.of(kind);
+        try (TableSlot slot = new TableSlot()) {
+            Table table = slot.holding(importer.read(bytes, options));
+            if (table.rows().isEmpty()) {
+                throw new UnreadableTable("table.empty");
+            }
+            String content = StagedFiles.content(table);
+            return staged(files -> files.add(
+                            unitOfWork.newId(),
+                            kind,
+                            options,
+                            Hash.over(bytes).hex(),
+                            content,
+                            unitOfWork.user().accountId(),
+                            unitOfWork.now()))
+                    .id();
+        }
+    }
+
+    public Optional<StagedFile> find(String id) {
+        return staged(files -> files.find(id)).filter(importers::isVisible);
+    }
+
+    /** The person's newest upload of the last day, unless that file is committed. */
+    public Optional<StagedFile> unfinished() {
+        return staged(files -> files.newest(unitOfWork.user().accountId(), unitOfWork.now() - REMINDED_FOR.toMillis())
+                .filter(importers::isVisible)
+                .filter(file -> files.committed(file, importers.of(file.kind())).isEmpty()));
+    }
+
+    public ImportOutcome look(String id, FileCheck.Window window) {
+        return find(id).map(file -> file.stage() == StagedFile.Stage.OPEN ? preview(file, window) : receipt(file))
+                .orElseGet(ImportOutcome.Unknown::new);
+    }
+
+    /** Checks a list of events also after its commit, to explain the rows that were left out. */
+    public Optional<ImportOutcome.Preview> checkAgain(String id) {
+        return find(id).map(file -> preview(file, FileCheck.Window.NONE));
+    }
+
+    private ImportOutcome receipt(StagedFile file) {
+        Supplier<ImportOutcome> read = () -> staged(files -> ImportOutcome.Receipt.repeated(file, files));
+        return file.leftOut().isEmpty() ? read.get() : TableSlots.SLOTS.work(read);
+    }
+
+    private ImportOutcome.Preview preview(StagedFile file, FileCheck.Window window) {
+        Importer importer = importers.of(file.kind());
+        try (TableSlot slot = new TableSlot()) {
+            FileCheck check = CheckedFile.of(
+                            importer, table(file, slot), file.choices(), file.options(), window, Optional.empty())
+                    .check();
+            if (file.stage() == StagedFile.Stage.OPEN
+                    && staged(files -> files.committed(file, importer)).isPresent()) {
+                check.refuseAsSentBefore();
+            }
+            return new ImportOutcome.Preview(
+                    file, check, file.commitKey(importer).isPresent());
+        }
+    }
+
+    /** Changes a file that is not committed. */
+    public void correct(String id, Corrector changes) throws UnreadableTable {
+        Optional<StagedFile> open = find(id).filter(file -> file.stage() == StagedFile.Stage.OPEN);
+        if (open.isEmpty()) {
+            return;
+        }
+        Importer importer = importers.of(open.get().kind());
+        try (TableSlot slot = new TableSlot()) {
+            Table table = table(open.get(), slot);
+            Corrections corrections = changes.of(new FieldFile(
+                    table,
+                    importer.fields(table, open.get().options()),
+                    open.get().choices()));
+            Optional<UnreadableTable> refusal = staged(files -> correct(files, files.lock(id), importer, corrections));
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
+        }
+    }
+
+    /** Reads the rows again under the lock, so that corrections which arrive together are all kept. */
+    private static Optional<UnreadableTable> correct(
+            StagedFiles files, StagedFile file, Importer importer, Corrections corrections) {
+        try {
+            if (file.stage() == StagedFile.Stage.OPEN) {
+                String content = StagedFiles.content(corrections.of(files.table(file.id())));
+                ColumnChoices choices = file.choices().and(corrections.choices());
+                files.replace(
+                        file.id(),
+                        content,
+                        importer.isNewAfterCorrection()
+                                ? Hash.over((content + choices.text()).getBytes(StandardCharsets.UTF_8))
+                                        .hex()
+                                : file.fileHash());
+                files.choose(file.id(), choices);
+            }
+            return Optional.empty();
+        } catch (UnreadableTable tooLarge) {
+            return Optional.of(tooLarge);
+        }
+    }
+
+    /**
+     * Checks the file again and records it.
+     *
+     * @param options in addition to those of the upload
+     * @param rowsAtOnceMax for more rows a job is started
+     */
+    public ImportOutcome commit(String id, ImportOptions options, int rowsAtOnceMax) {
+        return find(id).map(file -> staged(files -> files.committed(file, importers.of(file.kind())))
+                        .map(this::receipt)
+                        .orElseGet(() -> commit(file, options, rowsAtOnceMax)))
+                .orElseGet(ImportOutcome.Unknown::new);
+    }
+
+    private ImportOutcome commit(StagedFile file, ImportOptions options, int rowsAtOnceMax) {
+        Importer importer = importers.of(file.kind());
+        try (TableSlot slot = new TableSlot()) {
+            CheckedFile checked = CheckedFile.of(
+                    importer,
+                    table(file, slot),
+                    file.choices(),
+                    file.options().and(options),
+                    FileCheck.Window.NONE,
+                    Optional.empty());
+            Optional<FieldFault> refusal = checked.refusal(importer);
+            if (refusal.isPresent()) {
+                // the faults may come from a repeated request that was faster
+                return staged(files -> files.committed(files.lock(file.id()), importer)
+                        .<ImportOutcome>map(other -> ImportOutcome.Receipt.repeated(other, files))
+                        .orElseGet(() -> new ImportOutcome.Refused(refusal.get())));
+            }
+            return checked.needsJob(importer, rowsAtOnceMax)
+                    ? staged(files -> jobs.start(files, file.id(), checked.check()))
+                    : new StagedRun(unitOfWork, importer, file.id(), checked, Optional.empty()).record();
+        }
+    }
+
+    private Table table(StagedFile file, TableSlot slot) {
+        return slot.holding(staged(files -> files.table(file.id())));
+    }
+
+    private <T> T staged(Function<StagedFiles, T> work) {
+        return unitOfWork.inOwnDatabase(session -> work.apply(new StagedFiles(session)));
+    }
+
+    /** Only committed lists of events stay, so that none is recorded twice. */
+    @Produces
+    static Term term() {
+        return new Term("file_import", List.of("id"), "created_at", "commit_key IS NULL AND stage <> 'RUNNING'", KEPT);
+    }
+}

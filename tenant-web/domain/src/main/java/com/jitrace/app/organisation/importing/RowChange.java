@@ -1,0 +1,65 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.text.Translated;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What one row of a file is about, and the values that it sets. */
+public record RowChange(Translated subject, List<ValueChange> values) {
+
+    public static final Translated NO_VALUE = new Translated("", "");
+
+    public enum RowEffect {
+        ADD,
+        CHANGE,
+        KEEP,
+        SKIP
+    }
+
+    /** @param before {@link #NO_VALUE} if the field had none */
+    public record ValueChange(String field, Translated before, Translated after) {}
+
+    public static RowChange of(String subject) {
+        return of(plain(subject));
+    }
+
+    public static RowChange of(Translated subject) {
+        return new RowChange(subject, List.of());
+    }
+
+    public RowChange with(String field, String value) {
+        return with(field, "", value);
+    }
+
+    public RowChange with(String field, Translated value) {
+        return with(field, NO_VALUE, value);
+    }
+
+    public RowChange with(String field, String before, String after) {
+        return with(field, plain(before), plain(after));
+    }
+
+    /** A value that stays the same is left out. */
+    public RowChange with(String field, Translated before, Translated after) {
+        return before.equals(after)
+                ? this
+                : new RowChange(
+                        subject,
+                        Stream.concat(values.stream(), Stream.of(new ValueChange(field, before, after)))
+                                .toList());
+    }
+
+    public RowChange withAll(Map<String, String> before, Map<String, String> after) {
+        RowChange all = this;
+        for (Map.Entry<String, String> value : new TreeMap<>(after).entrySet()) {
+            all = all.with(value.getKey(), before.getOrDefault(value.getKey(), ""), value.getValue());
+        }
+        return all;
+    }
+
+    private static Translated plain(String text) {
+        return new Translated(text, text);
+    }
+}

@@ -1,0 +1,128 @@
+package com.jitrace.app.organisation.site;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Translated;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Imports warehouses and shops. Sites that the file does not name stay as they are. */
+@ApplicationScoped
+public class SiteImporter implements Importer {
+    public static final String KIND = "sites";
+    static final int ROWS_MAX = 5_000;
+    private static final List<FileField> FIELDS = List.of(
+            FileField.of("name", Header.NAME, Header.SITE).required(),
+            FileField.of("kind", Header.TYPE),
+            FileField.of("country", Header.COUNTRY),
+            FileField.of("region", Header.REGION),
+            FileField.of("city", Header.CITY),
+            FileField.of("gln", Header.GLN),
+            FileField.of("link", Header.LINK, Header.WEBSITE),
+            FileField.of("partner", Header.PARTNER, Header.DISTRIBUTOR));
+
+    private final ManagingSites managing;
+
+    @Inject
+    SiteImporter(ManagingSites managing) {
+        this.managing = managing;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return FIELDS;
+    }
+
+    @Override
+    public Writer check(FileCheck check) {
+        check.askAboutStatus();
+        List<FieldRow> rows = check.wholeRows();
+        SiteChanges draft = managing.draft();
+        for (FieldRow row : rows) {
+            draft.addRow(row.line(), form(row))
+                    .ifPresent(change -> check.row(row.line(), change.before().isEmpty(), describe(change, draft)));
+        }
+        if (draft.outcome() instanceof ListOutcome.NotStored not) {
+            not.faults().forEach(check::fault);
+        }
+        return run -> managing.change(changes -> rows.forEach(row -> changes.addRow(row.line(), form(row))), run);
+    }
+
+    private static SiteForm form(FieldRow row) {
+        return new SiteForm(
+                row.text("name"),
+                row.text("kind"),
+                row.text("region"),
+                row.text("city"),
+                row.text("gln"),
+                row.text("link"),
+                row.text("partner"),
+                row.text("country"));
+    }
+
+    private static RowChange describe(SiteChanges.SiteChange change, SiteChanges draft) {
+        Optional<Site> before = change.before();
+        Site after = change.after();
+        RowChange described = RowChange.of(after.name())
+                .with("kind", before.map(SiteImporter::kindOf).orElse(RowChange.NO_VALUE), kindOf(after))
+                .with("region", before.map(SiteImporter::regionOf).orElse(RowChange.NO_VALUE), regionOf(after))
+                .withAll(
+                        before.map(site -> texts(site, draft)).orElse(Map.of("name", after.name())),
+                        texts(after, draft));
+        return before.filter(Site::closed).isPresent()
+                ? described.with("status", Translated.of("sites.is-closed"), Translated.of("sites.is-open"))
+                : described;
+    }
+
+    private static Translated kindOf(Site site) {
+        return Translated.of("sites.kind." + site.kind());
+    }
+
+    private static Translated regionOf(Site site) {
+        return Translated.by(language -> Regions.name(site.region(), language));
+    }
+
+    private static Map<String, String> texts(Site site, SiteChanges draft) {
+        return Map.of(
+                "name",
+                site.name(),
+                "city",
+                site.city(),
+                "gln",
+                site.gln(),
+                "link",
+                site.link(),
+                "partner",
+                draft.partnerOf(site));
+    }
+}

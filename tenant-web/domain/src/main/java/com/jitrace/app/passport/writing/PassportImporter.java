@@ -1,0 +1,216 @@
+package com.jitrace.app.passport.writing;
+
+import com.jitrace.app.extension.DeclaredPassport;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.passport.format.PassportFile;
+import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportSubject;
+import com.jitrace.app.passport.subject.PassportSubjects;
+import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.passport.version.PassportVersion;
+import com.jitrace.app.passport.version.VersionCommitter;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Translated;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Imports passports. All rows are checked first and then written in portions; a row that is written already makes no further version. */
+@ApplicationScoped
+public class PassportImporter implements Importer {
+    public static final String KIND = "passports";
+    /** So many rows are written in one transaction. */
+    public static final int PORTION_ROWS_MAX = 500;
+
+    private record SubjectRow(PassportSubject subject, FieldRow row) {}
+
+    private final UnitOfWork unitOfWork;
+    private final WritingPassports writing;
+    private final PassportSubjects subjects;
+
+    @Inject
+    PassportImporter(UnitOfWork unitOfWork, WritingPassports writing, PassportSubjects subjects) {
+        this.unitOfWork = unitOfWork;
+        this.writing = writing;
+        this.subjects = subjects;
+    }
+
+    /**
+     * @param subject replaces that of a document, and stands for rows that name none; or ""
+     * @param language of the labels in faults
+     */
+    public static ImportOptions options(String pack, String subject, Language language) {
+        return ImportOptions.of("pack", pack).with("subject", subject).with("language", language.name());
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+    }
+
+    private DeclaredPassport declared(ImportOptions options) throws UnreadableTable {
+        return writing.type(options.text("pack"))
+                .orElseThrow(() -> new UnreadableTable(writing.whyNoType(options.text("pack"))));
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return PassportFile.read(declared(options), bytes, options.text("subject"));
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable {
+        return PassportFile.fields(declared(options));
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        if (!PassportFile.hasValues(check.file())) {
+            throw new UnreadableTable("passports.no-fields");
+        }
+        check.askAbout(Header.CODE, Header.SERIAL, Header.LOT);
+        check.askAboutStatus();
+        DeclaredPassport declared = declared(check.options());
+        Language language = Language.valueOf(check.options().text("language"));
+        List<SubjectRow> rows = locate(check);
+        List<String> products =
+                rows.stream().map(one -> one.subject().productId()).distinct().toList();
+        unitOfWork
+                .inOwnDatabase(session -> writing.otherPacks(session, declared, products))
+                .forEach(check::fault);
+        List<SubjectRow> changed = changed(rows, declared, language, check);
+        return run -> write(changed, declared, language, run);
+    }
+
+    /** Models before lots, and lots before items; items in the order of the table's key, in which they are inserted fastest. */
+    private List<SubjectRow> locate(FileCheck check) {
+        List<FieldRow> rows = check.wholeRows();
+        String otherwise = check.options().text("subject");
+        List<Optional<ProductIdentifier>> named = rows.stream()
+                .map(row -> ProductIdentifier.read(PassportFile.subjectOf(row, otherwise)))
+                .toList();
+        Map<ProductIdentifier, PassportSubject> found = subjects.findAll(
+                unitOfWork.user().organisation(),
+                named.stream().flatMap(Optional::stream).toList());
+        List<SubjectRow> located = new ArrayList<>();
+        for (int at = 0; at < rows.size(); at++) {
+            FieldRow row = rows.get(at);
+            named.get(at)
+                    .map(found::get)
+                    .ifPresentOrElse(
+                            subject -> located.add(new SubjectRow(subject, row)),
+                            () -> check.fault(WritingPassports.unknown(PassportFile.subjectOf(row, otherwise))
+                                    .inLine(row.line())));
+        }
+        located.sort(Comparator.comparing(
+                SubjectRow::subject,
+                Comparator.comparing(PassportSubject::granularity).thenComparing(PassportSubject::key)));
+        return located;
+    }
+
+    private List<SubjectRow> changed(
+            List<SubjectRow> rows, DeclaredPassport declared, Language language, FileCheck check) {
+        Map<String, PassportVersion> stored = new HashMap<>();
+        VersionPlan plan = new VersionPlan(declared, language, key -> Optional.ofNullable(stored.get(key)));
+        List<SubjectRow> changed = new ArrayList<>();
+        for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
+            check.progress(from);
+            List<WritingPassports.Located> portion = portion(rows, from);
+            stored.clear();
+            stored.putAll(unitOfWork.inOwnDatabase(session -> writing.stored(session, portion)));
+            for (int at = 0; at < portion.size(); at++) {
+                SubjectRow one = rows.get(from + at);
+                plan.clear();
+                plan.add(one.subject(), portion.get(at).change());
+                plan.faults().forEach(check::fault);
+                if (plan.versions().isEmpty()) {
+                    check.row(one.row().line(), RowEffect.KEEP, () -> RowChange.of(name(one.subject())));
+                } else {
+                    changed.add(one);
+                    describe(
+                            one.row().line(),
+                            Optional.ofNullable(stored.get(one.subject().key())),
+                            plan.versions().getFirst(),
+                            check);
+                }
+            }
+        }
+        return changed;
+    }
+
+    private static void describe(
+            int line, Optional<PassportVersion> before, VersionCommitter.NewVersion after, FileCheck check) {
+        PassportSubject subject = after.subject();
+        if (subject.granularity() != Granularity.ITEM && PassportFile.hasCodes(check.file())) {
+            check.note(Sentence.of(
+                    "passports.row-without-code", line, (subject.productName() + " " + subject.qualifier()).strip()));
+        }
+        check.row(
+                line,
+                before.isEmpty() ? RowEffect.ADD : RowEffect.CHANGE,
+                () -> RowChange.of(name(subject))
+                        .withAll(before.map(PassportVersion::values).orElse(Map.of()), after.values())
+                        .with(
+                                "archived",
+                                yesOrNo(before.filter(PassportVersion::archived).isPresent()),
+                                yesOrNo(after.archived())));
+    }
+
+    private static Translated yesOrNo(boolean yes) {
+        return Translated.of(yes ? "table.yes" : "table.no");
+    }
+
+    private static Translated name(PassportSubject subject) {
+        return Translated.of(
+                "passports.row-of." + subject.granularity(),
+                subject.productName(),
+                subject.identifier().lot(),
+                subject.identifier().code());
+    }
+
+    private ListOutcome write(List<SubjectRow> rows, DeclaredPassport declared, Language language, ImportRun run) {
+        int versions = 0;
+        List<Long> submissions = new ArrayList<>();
+        for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
+            run.progress(from);
+            ListOutcome outcome = writing.store(declared, portion(rows, from), language, run);
+            if (!(outcome instanceof ListOutcome.Stored stored)) {
+                return outcome;
+            }
+            versions += stored.added();
+            submissions.addAll(stored.submissions());
+        }
+        return new ListOutcome.Stored(List.of(), versions, 0, submissions);
+    }
+
+    private static List<WritingPassports.Located> portion(List<SubjectRow> rows, int from) {
+        return rows.subList(from, Math.min(rows.size(), from + PORTION_ROWS_MAX)).stream()
+                .map(one -> new WritingPassports.Located(one.subject(), PassportFile.changeOf(one.row())))
+                .toList();
+    }
+}

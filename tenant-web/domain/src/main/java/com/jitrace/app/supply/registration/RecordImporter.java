@@ -1,0 +1,245 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.recording.Commissioning;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Imports the records of parts of one part number. A job writes some hundred in each transaction and skips parts that have a record, so it continues
+ * where it stopped. Records written before a cancellation stay.
+ */
+@ApplicationScoped
+public class RecordImporter implements Importer {
+    public static final String KIND = "part.records";
+    /** The flag that also records parts which deviate from the specification. */
+    public static final String WITH_DEVIATIONS = "withDeviations";
+    /** The fact with the id of the part number. */
+    public static final String PRODUCT = "product";
+
+    private final UnitOfWork unitOfWork;
+    private final Commissioning commissioning;
+    private final Assignments assignments;
+    private final WritingRecords writing;
+
+    @Inject
+    RecordImporter(
+            UnitOfWork unitOfWork, Commissioning commissioning, Assignments assignments, WritingRecords writing) {
+        this.unitOfWork = unitOfWork;
+        this.commissioning = commissioning;
+        this.assignments = assignments;
+        this.writing = writing;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER);
+    }
+
+    @Override
+    public boolean needsJob() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> recordedOnceAs(ImportOptions options) {
+        return Optional.of(KIND);
+    }
+
+    @Override
+    public boolean isNewAfterCorrection() {
+        return true;
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        RecordFile file = RecordFile.read(bytes);
+        IssuedItem first = firstItem(file).orElseThrow(() -> new UnreadableTable("part.file-codes"));
+        return assignment(first)
+                .map(one -> file.readAs(one.specification().specification()))
+                .orElse(file)
+                .table();
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        RecordFile file = new RecordFile(table);
+        return file.fields(firstItem(file)
+                .flatMap(this::assignment)
+                .map(one -> one.specification().specification().characteristics())
+                .orElse(List.of()));
+    }
+
+    /** It decides the file's part number. */
+    private Optional<IssuedItem> firstItem(RecordFile file) {
+        List<Code> codes = CheckingFile.codes(file);
+        Map<Code, IssuedItem> located = commissioning.locate(unitOfWork.user().organisation(), codes);
+        return codes.stream()
+                .flatMap(code -> Stream.ofNullable(located.get(code)))
+                .findFirst();
+    }
+
+    /** Empty when the organisation may not, or no longer, register such parts. */
+    private Optional<Assignment> assignment(IssuedItem item) {
+        return assignments.find(unitOfWork.user().organisation(), item.brand(), item.productId());
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        Table table = check.file().table();
+        RecordFile file =
+                RecordFile.of(table.withHeader(IntStream.range(0, table.header().size())
+                        .mapToObj(check.file()::fieldOf)
+                        .toList()));
+        Optional<IssuedItem> first = firstItem(file);
+        Optional<Assignment> assignment = first.flatMap(this::assignment);
+        if (assignment.isEmpty() && check.isInJob()) {
+            throw new UnreadableTable("part.not-authorised-now");
+        }
+        first.ifPresent(item -> check.setFact(PRODUCT, item.productId()));
+        CheckingFile.Result result = new CheckingFile(
+                        file,
+                        assignment,
+                        commissioning.locate(unitOfWork.user().organisation(), CheckingFile.codes(file)))
+                .check();
+        boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
+        // a restarted job finds its own records
+        List<CheckingFile.Good> good = check.isInJob() ? result.good() : unregistered(result.good(), check);
+        List<CheckingFile.Good> taken =
+                good.stream().filter(row -> withDeviations || !row.deviates()).toList();
+        (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)
+                .forEach(row -> check.row(row.line(), RowEffect.ADD, () -> describe(row.record())));
+        result.faults().stream()
+                .filter(fault -> !withDeviations || !RecordProblem.of(fault).isDeviation())
+                .forEach(fault -> report(fault, check));
+        note(good, check);
+        return assignment
+                .map(one -> writer(
+                        one, taken.stream().map(CheckingFile.Good::record).toList(), check))
+                .orElse(Writer.NOTHING);
+    }
+
+    private List<CheckingFile.Good> unregistered(List<CheckingFile.Good> rows, FileCheck check) {
+        Predicate<PartRecord> registered = unitOfWork.inOwnDatabase(session ->
+                registered(session, rows.stream().map(CheckingFile.Good::record).toList()));
+        rows.stream()
+                .filter(row -> registered.test(row.record()))
+                .forEach(row -> check.fault(RecordProblem.REGISTERED_ALREADY.fault(
+                        row.line(), "code", row.record().subject(), "")));
+        return rows.stream().filter(row -> !check.hasFault(row.line())).toList();
+    }
+
+    private Predicate<PartRecord> registered(Session session, List<PartRecord> records) {
+        Map<String, BitSet> known = new HashMap<>();
+        writing.registered(session, records)
+                .forEach(span ->
+                        known.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1));
+        return record -> known.getOrDefault(record.ref(), new BitSet()).get(record.first());
+    }
+
+    private static void report(FieldFault fault, FileCheck check) {
+        check.fault(fault);
+        if (RecordProblem.of(fault) == RecordProblem.UNKNOWN_CHARACTERISTIC) {
+            check.markUnclear(check.file().columnOf(fault));
+        }
+    }
+
+    private void note(List<CheckingFile.Good> good, FileCheck check) {
+        long deviating = good.stream().filter(CheckingFile.Good::deviates).count();
+        if (deviating > 0) {
+            check.note(Sentence.of(
+                    "part.file-summary",
+                    check.rowCount(),
+                    good.size() - deviating,
+                    deviating,
+                    check.rowCount() - good.size()));
+        }
+        unitOfWork
+                .inOwnDatabase(session -> RepeatedSerials.notes(session, check.fact(PRODUCT), good))
+                .forEach(check::note);
+    }
+
+    private static RowChange describe(PartRecord record) {
+        return RowChange.of(Translated.by(language -> ItemNumbers.forPeople(record.subject(), Texts.in(language))))
+                .with("serial", record.serial())
+                .with("lot", record.lot())
+                .with("certificate", record.certificate())
+                .withAll(
+                        Map.of(),
+                        record.measured().values().entrySet().stream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        one -> (one.getValue().text() + " "
+                                                        + Characteristic.asDrawn(
+                                                                one.getValue().unit()))
+                                                .strip())));
+    }
+
+    private Writer writer(Assignment assignment, List<PartRecord> records, FileCheck check) {
+        Optional<PlaceInput> where = PlaceOption.in(check.options());
+        unitOfWork
+                .inOwnDatabase(session -> commissioning.uncovered(session, assignment.role(), where))
+                .ifPresent(
+                        uncovered -> check.faultOfCommit(FieldFault.of("", "part.region", uncovered.allowedCodes())));
+        return run -> {
+            for (int from = 0; from < records.size(); from += Commissioning.ENTRIES_MAX) {
+                List<PartRecord> some =
+                        records.subList(from, Math.min(records.size(), from + Commissioning.ENTRIES_MAX));
+                unitOfWork.inOwnDatabase(session -> {
+                    writing.alone(session);
+                    return run.portion(session, () -> write(session, assignment, some, where));
+                });
+                run.progress(from + some.size());
+            }
+            return ListOutcome.Stored.NOTHING;
+        };
+    }
+
+    private ListOutcome write(
+            Session session, Assignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+        List<PartRecord> left =
+                records.stream().filter(registered(session, records).negate()).toList();
+        return left.isEmpty()
+                ? ListOutcome.Stored.NOTHING
+                : writing.write(session, unitOfWork.user(), assignment, left, where)
+                        .map(written -> new ListOutcome.Stored(List.of(), left.size(), 0, List.of(written.row())))
+                        .orElse(ListOutcome.Stored.NOTHING);
+    }
+}

@@ -1,0 +1,47 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Sentence;
+
+/** The codes of faults in a part's record. The last four are deviations of the part, which can be recorded on request. */
+public enum RecordProblem {
+    CELLS,
+    CODE_MISSING,
+    CODE_MISTYPED,
+    CODE_UNKNOWN,
+    CODE_TWICE,
+    OTHER_PART,
+    REGISTERED_ALREADY,
+    UNKNOWN_CHARACTERISTIC,
+    VALUE_FORM,
+    NUMBER_AMBIGUOUS,
+    SERIAL_LONG,
+    CERTIFICATE_FORM,
+    REGION,
+    MISSING,
+    WRONG_UNIT,
+    OUT_OF_TOLERANCE,
+    DIFFERS;
+
+    public static RecordProblem of(FieldFault fault) {
+        return fault.code().equals(FileCheck.SENT_BEFORE) ? REGISTERED_ALREADY : valueOf(fault.code());
+    }
+
+    public boolean isDeviation() {
+        return this == MISSING || this == WRONG_UNIT || this == OUT_OF_TOLERANCE || this == DIFFERS;
+    }
+
+    /**
+     * @param line of a file; 0 for a single record
+     * @param field the characteristic or column, or ""
+     */
+    FieldFault fault(int line, String field, String value, String expected) {
+        String key = this == CODE_MISTYPED && LabelText.suggestsOtherKeyboard(value)
+                ? "part.keyboard"
+                : "part.fault." + name();
+        return new FieldFault(line, field, Sentence.of(key, Characteristic.asDrawn(expected)), name(), value, expected);
+    }
+}

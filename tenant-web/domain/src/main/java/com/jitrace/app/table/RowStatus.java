@@ -1,0 +1,49 @@
+package com.jitrace.app.table;
+
+import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.WrittenYesNo;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** What a column "Status" says about its row. */
+public enum RowStatus {
+    GOOD(
+            "ok|good|pass(ed)?|accepted|valid|active|open|released|unrestricted|printed|verified|commissioned|packed|aggregated|shipped|delivered|received|sold|paid|completed?|done|success",
+            "合格|正常|成功|通过|有效|启用|营业中?|已?(完成|放行|打印|装箱|发货|收货|售出?)",
+            "io|gut|aktiv|offen|frei(gegeben)?|gedruckt|verpackt|geliefert|verkauft",
+            "bon|conforme|accepte|actif|ouvert|libere|livre|vendu",
+            "bueno|correcto|aceptado|activo|abierto|liberado|entregado|vendido"),
+    BAD(
+            "nok|ng|notok|bad|fail(ed)?|r?eject(ed)?|invalid|error|noread|scrap(ped)?|wasted?|void(ed)?|cancell?ed|destroyed|damaged|decommissioned|(un|not)printed",
+            "不合格|不良|失败|无效|废品|已?(剔除|作废|报废|取消)",
+            "nio|schlecht|fehler|ausschuss|ausgeschleust|storniert|storno",
+            "mauvais|nonconforme|rejete|rebut|annule",
+            "malo|noconforme|rechazado|desechado|anulado|cancelado"),
+    /** Also an empty cell, and a number: 0 means good on one machine and bad on another. */
+    UNCLEAR;
+
+    private final Pattern words;
+
+    RowStatus(String... byLanguage) {
+        words = Pattern.compile(String.join("|", byLanguage));
+    }
+
+    public static RowStatus of(String cell) {
+        String word = Spelling.fold(cell);
+        if (GOOD.words.matcher(word).matches()) {
+            return GOOD;
+        }
+        return BAD.words.matcher(word).matches() ? BAD : UNCLEAR;
+    }
+
+    /** The reader for a column, which may also be a flag such as "Rejected". */
+    public static Function<String, RowStatus> below(String header) {
+        return Header.REJECTED.test(header) ? RowStatus::ofFlag : RowStatus::of;
+    }
+
+    private static RowStatus ofFlag(String cell) {
+        return cell.isEmpty()
+                ? GOOD
+                : WrittenYesNo.read(cell).map(rejected -> rejected ? BAD : GOOD).orElseGet(() -> of(cell));
+    }
+}

@@ -1,0 +1,273 @@
+package com.jitrace.app.web.console.file;
+
+import com.jitrace.app.goods.catalogue.CatalogueImporter;
+import com.jitrace.app.goods.fileimport.MovementImporter;
+import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.StagedFile;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.supply.registration.RecordImporter;
+import com.jitrace.app.table.Corrections;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.goods.PlaceField;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the uploaded file of {@code ?id=}: its preview, the progress of its job, or its receipt. */
+@Named
+@RequestScoped
+public class FilePage {
+    /** A person waits for so many rows. */
+    private static final int ROWS_AT_ONCE_MAX = 500;
+
+    private static final int LINES_NAMED_MAX = 10;
+
+    private @Nullable ImportOutcome outcome;
+    private @Nullable List<PreviewForm.FaultLine> faults;
+    private @Nullable List<Job> job;
+    private @Nullable PlaceForm place;
+    private boolean leaveOut;
+    private boolean withDeviations;
+
+    private final ImportingFiles importing;
+    private final Jobs jobs;
+    private final PlaceField placeField;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    FilePage(ImportingFiles importing, Jobs jobs, PlaceField placeField, Here here, Shell shell) {
+        this.importing = importing;
+        this.jobs = jobs;
+        this.placeField = placeField;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    static String address(String id) {
+        return "/console/file.xhtml?id=" + id;
+    }
+
+    static String redirect(String id) {
+        return address(id) + "&faces-redirect=true";
+    }
+
+    private ImportOutcome outcome() {
+        if (outcome == null) {
+            outcome = importing.look(
+                    here.text("id"), new FileCheck.Window((pageNumber() - 1) * ListPage.ROWS_MAX, ListPage.ROWS_MAX));
+        }
+        return outcome;
+    }
+
+    private int pageNumber() {
+        return Math.min(here.pageNumber(), Integer.MAX_VALUE / ListPage.ROWS_MAX);
+    }
+
+    private Optional<StagedFile> file() {
+        return switch (outcome()) {
+            case ImportOutcome.Preview preview -> Optional.of(preview.file());
+            case ImportOutcome.Receipt receipt -> Optional.of(receipt.file());
+            case ImportOutcome.Refused refused -> Optional.empty();
+            case ImportOutcome.Unknown unknown -> Optional.empty();
+        };
+    }
+
+    /** "" for an unknown file. */
+    public String kind() {
+        return file().map(StagedFile::kind).orElse("");
+    }
+
+    public String title() {
+        return file().map(file -> shell.say(
+                        "import.title",
+                        shell.say(
+                                file.kind().equals(MovementImporter.KIND)
+                                        ? UploadForm.actKey(file.options().text(MovementImporter.ACT))
+                                        : "import.kind." + file.kind())))
+                .orElseGet(() -> shell.say("movements.title"));
+    }
+
+    /** The page that lists what the file is about. */
+    public String listPage() {
+        return switch (kind()) {
+            case CatalogueImporter.KIND -> "products";
+            case MovementImporter.KIND -> "goods";
+            case LineImporter.KIND -> "pack";
+            case PartnerImporter.KIND -> "tiers";
+            case RecordImporter.KIND -> "partrecords";
+            case WasteImporter.KIND -> "printing";
+            case "" -> "home";
+            default -> kind();
+        };
+    }
+
+    public String listAddress() {
+        return "/console/" + listPage() + ".xhtml"
+                + file().filter(file -> file.kind().equals(WasteImporter.KIND))
+                        .map(file -> "?id=" + here.encoded(file.options().text(WasteImporter.ORDER)))
+                        .orElse("");
+    }
+
+    public String uploadAddress() {
+        return kind().equals(MovementImporter.KIND)
+                ? "/console/import.xhtml"
+                : listAddress() + (listAddress().contains("?") ? "&" : "?") + "open=import";
+    }
+
+    public boolean isOpen() {
+        return outcome() instanceof ImportOutcome.Preview;
+    }
+
+    public boolean isRunning() {
+        return outcome() instanceof ImportOutcome.Receipt receipt && !receipt.isRecorded();
+    }
+
+    public PreviewForm preview() {
+        return new PreviewForm(
+                outcome() instanceof ImportOutcome.Preview preview
+                        ? preview.check()
+                        : FileCheck.of(FieldFile.EMPTY, ImportOptions.NONE),
+                shell.text());
+    }
+
+    public List<PreviewForm.FaultLine> faults() {
+        if (faults == null) {
+            faults = preview().faults();
+        }
+        return faults;
+    }
+
+    public boolean canLeaveOut() {
+        return outcome() instanceof ImportOutcome.Preview preview
+                && preview.canLeaveOut()
+                && !preview.check().isGood()
+                && preview.check().faultOfFile().isEmpty();
+    }
+
+    public boolean canCommit() {
+        return isOpen() && (preview().check().isGood() || canLeaveOut());
+    }
+
+    public int pages() {
+        return Math.ceilDiv(preview().check().rowCount(), ListPage.ROWS_MAX);
+    }
+
+    /** The last one that was started for the file, if any. */
+    public List<Job> job() {
+        if (job == null) {
+            job = file().flatMap(file -> jobs.find(file.job())).stream().toList();
+        }
+        return job;
+    }
+
+    /** Why the file is open again, or "". */
+    public String stopped() {
+        return !isOpen() || job().isEmpty()
+                ? ""
+                : (shell.say("import.job-ended", file().orElseThrow().recorded()) + " "
+                                + shell.say(
+                                        job().getFirst().reason(),
+                                        job().getFirst().argument()))
+                        .strip();
+    }
+
+    /** "" until the file is recorded. */
+    public String receipt() {
+        return outcome() instanceof ImportOutcome.Receipt receipt && receipt.isRecorded()
+                ? shell.say(
+                        kind().equals(MovementImporter.KIND) ? "movements.done" : "import.done." + kind(),
+                        receipt.file().recorded())
+                : "";
+    }
+
+    /** The sentence about the rows that the commit left out, or "". */
+    public String leftOut() {
+        List<Integer> lines = outcome() instanceof ImportOutcome.Receipt receipt ? receipt.leftOut() : List.of();
+        return lines.isEmpty()
+                ? ""
+                : shell.say(
+                        "movements.left-out",
+                        lines.size(),
+                        lines.stream()
+                                .limit(LINES_NAMED_MAX)
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(", ", "", lines.size() > LINES_NAMED_MAX ? ", …" : "")));
+    }
+
+    private static Corrections sent() {
+        return PreviewForm.sent(
+                FacesContext.getCurrentInstance().getExternalContext().getRequestParameterMap());
+    }
+
+    public @Nullable String correct() {
+        try {
+            importing.correct(here.text("id"), file -> sent());
+            return redirect(here.encoded(here.text("id")));
+        } catch (UnreadableTable e) {
+            return shell.refuse(e.fault().in(shell.text()));
+        }
+    }
+
+    /** Corrections that were not looked at yet are shown first. */
+    public @Nullable String commit() {
+        if (!sent().isEmpty()) {
+            return correct();
+        }
+        boolean parts = kind().equals(RecordImporter.KIND);
+        if (parts && !placeField.accept(getPlace())) {
+            return null;
+        }
+        ImportOptions options = parts
+                ? PlaceOption.of(getPlace().where()).with(RecordImporter.WITH_DEVIATIONS, withDeviations)
+                : ImportOptions.NONE;
+        outcome = importing.commit(here.text("id"), options.with(ImportOptions.LEAVE_OUT, leaveOut), ROWS_AT_ONCE_MAX);
+        if (outcome instanceof ImportOutcome.Refused refused) {
+            outcome = null;
+            return shell.refuse(refused.fault().in(shell.text()));
+        }
+        return redirect(file().map(StagedFile::id).orElse(""));
+    }
+
+    public PlaceForm getPlace() {
+        if (place == null) {
+            place = new PlaceForm();
+            placeField.prefill(place);
+        }
+        return place;
+    }
+
+    public boolean isLeaveOut() {
+        return leaveOut;
+    }
+
+    public void setLeaveOut(boolean leaveOut) {
+        this.leaveOut = leaveOut;
+    }
+
+    public boolean isWithDeviations() {
+        return withDeviations;
+    }
+
+    public void setWithDeviations(boolean withDeviations) {
+        this.withDeviations = withDeviations;
+    }
+}

@@ -1,0 +1,133 @@
+package com.jitrace.app.web.console.file;
+
+import com.jitrace.app.goods.fileimport.MovementImporter;
+import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.goods.recording.PlaceOption;
+import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.passport.writing.PassportImporter;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.WrittenTime;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.goods.PlaceField;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a file from the page of its kind, and leads to its preview. */
+@Named
+@RequestScoped
+public class UploadForm {
+    private @Nullable Part file;
+    private @Nullable PlaceForm place;
+    private String act = "sell";
+    private String zone = "";
+
+    private final ImportingFiles importing;
+    private final PlaceField placeField;
+    private final Shell shell;
+
+    @Inject
+    UploadForm(ImportingFiles importing, PlaceField placeField, Shell shell) {
+        this.importing = importing;
+        this.placeField = placeField;
+        this.shell = shell;
+    }
+
+    /** For a kind without options. */
+    public @Nullable String check(String kind) throws IOException {
+        return upload(kind, ImportOptions.NONE);
+    }
+
+    public @Nullable String checkMovements() throws IOException {
+        Optional<ZoneId> known = WrittenTime.zone(zone);
+        return known.isEmpty()
+                ? shell.refuseAt("zone", shell.say("table.zone-unknown"))
+                : upload(MovementImporter.KIND, MovementImporter.options(act, known.get()));
+    }
+
+    public @Nullable String checkLine() throws IOException {
+        return placeField.accept(getPlace())
+                ? upload(LineImporter.KIND, PlaceOption.of(getPlace().where()))
+                : null;
+    }
+
+    public @Nullable String checkPartners(String under) throws IOException {
+        return upload(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under));
+    }
+
+    public @Nullable String checkPassports(String pack, String subject) throws IOException {
+        return upload(
+                PassportImporter.KIND,
+                PassportImporter.options(pack, subject, shell.text().language()));
+    }
+
+    public @Nullable String checkWaste(String printed) throws IOException {
+        return upload(WasteImporter.KIND, WasteImporter.options(shell.parameter("id"), printed));
+    }
+
+    private @Nullable String upload(String kind, ImportOptions options) throws IOException {
+        if (file == null) {
+            return shell.refuseAt("file", shell.say("products.no-file"));
+        }
+        try (InputStream in = file.getInputStream()) {
+            return FilePage.redirect(importing.upload(kind, in.readNBytes(TableKind.BYTES_MAX + 1), options));
+        } catch (UnreadableTable e) {
+            return shell.refuseAt("file", e.fault().in(shell.text()));
+        }
+    }
+
+    static String actKey(String act) {
+        return act.equals("step") ? "table.field.step" : "subject." + act;
+    }
+
+    public List<SelectItem> acts() {
+        return MovementImporter.ACTS.stream()
+                .map(one -> new SelectItem(one, shell.say(actKey(one))))
+                .toList();
+    }
+
+    public PlaceForm getPlace() {
+        if (place == null) {
+            place = new PlaceForm();
+            placeField.prefill(place);
+        }
+        return place;
+    }
+
+    public @Nullable Part getFile() {
+        return file;
+    }
+
+    public void setFile(@Nullable Part file) {
+        this.file = file;
+    }
+
+    public String getAct() {
+        return act;
+    }
+
+    public void setAct(@Nullable String act) {
+        this.act = act == null ? "" : act;
+    }
+
+    public String getZone() {
+        return zone;
+    }
+
+    public void setZone(@Nullable String zone) {
+        this.zone = zone == null ? "" : zone;
+    }
+}

@@ -1,0 +1,139 @@
+package com.jitrace.app.web.rest.dryrun;
+
+import com.jitrace.app.goods.catalogue.CatalogueImporter;
+import com.jitrace.app.goods.lot.LotImporter;
+import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.site.SiteImporter;
+import com.jitrace.app.passport.writing.PassportImporter;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.catalogue.ProductsResource;
+import com.jitrace.app.web.rest.line.LinePlace;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Dry runs of the imports that record at once, with the same parameters. They have paths of their own, because an older server would ignore a flag and record the file. */
+@Path("dry-runs")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class DryRunsResource {
+    @Inject
+    private ImportingAtOnce importing;
+
+    @Inject
+    private LastPlaces places;
+
+    @POST
+    @Path("products")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryCatalogueFile", summary = "Try a catalogue")
+    public DryRunAnswer products(@Context HttpHeaders headers, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(CatalogueImporter.KIND, ImportOptions.NONE), ProductsResource.inUtf8(headers, file));
+    }
+
+    @POST
+    @Path("lots")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryLotFile", summary = "Try a file of lots")
+    public DryRunAnswer lots(@BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(LotImporter.KIND, ImportOptions.NONE), file);
+    }
+
+    @POST
+    @Path("sites")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+    @NeedsScope(Scope.PARTNERS)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "trySiteFile", summary = "Try a file of sites")
+    public DryRunAnswer sites(@BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(SiteImporter.KIND, ImportOptions.NONE), file);
+    }
+
+    @POST
+    @Path("tiers")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+    @NeedsScope(Scope.PARTNERS)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryPartnerFile", summary = "Try a file of partners")
+    public DryRunAnswer tiers(
+            @QueryParam("under") @DefaultValue("") String under, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file);
+    }
+
+    @POST
+    @Path("packing-files")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryLineFile", summary = "Try a line's file")
+    public DryRunAnswer packing(@BeanParam LinePlace place, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(LineImporter.KIND, place.options(places)), file);
+    }
+
+    @POST
+    @Path("passports")
+    @Consumes({"text/csv", Requests.WORKBOOK, "application/ld+json", "application/json"})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryPassportFile", summary = "Try a file of passports")
+    public DryRunAnswer passports(
+            @QueryParam("subject") @DefaultValue("") String subject,
+            @QueryParam("pack") @DefaultValue("") String pack,
+            @BeanParam IgnoredColumns ignored,
+            byte[] file) {
+        return answer(
+                ignored.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)), file);
+    }
+
+    @POST
+    @Path("waste-files")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    @NeedsScope(Scope.CODES)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryWasteFile", summary = "Try a file of wasted labels")
+    public DryRunAnswer waste(
+            @QueryParam("order") @DefaultValue("") String order,
+            @QueryParam("printed") @DefaultValue("") String printed,
+            @BeanParam IgnoredColumns ignored,
+            byte[] file) {
+        return answer(ignored.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file);
+    }
+
+    private DryRunAnswer answer(ImportingAtOnce.FileRequest request, byte[] file) {
+        return DryRunAnswer.of(importing.dryRun(request, file, new FileCheck.Window(0, DryRunAnswer.ROWS_MAX)));
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.web.rest.label;
+
+import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The files in which a printer lists its wasted labels. */
+@Path("waste-files")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class WasteFilesResource {
+    @Inject
+    private ImportingAtOnce importing;
+
+    @POST
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.CODES)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "importWasteFile",
+            summary = "Report a print run from CSV or XLSX",
+            description = "The columns are label, last and status. The answer counts the wasted labels as added.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response take(
+            @Parameter(required = true, description = "The id of the print order")
+                    @QueryParam("order")
+                    @DefaultValue("")
+                    String order,
+            @Parameter(required = true, description = "The number of good labels")
+                    @QueryParam("printed")
+                    @DefaultValue("")
+                    String printed,
+            @BeanParam IgnoredColumns ignored,
+            byte[] file) {
+        return ListAnswer.of(importing.take(
+                ignored.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file, Integer.MAX_VALUE));
+    }
+}
