@@ -198,6 +198,7 @@ public final class Checker {
         proved.asOf()
                 .ifPresent(block ->
                         out.println("as of block " + block.height() + ", " + Instant.ofEpochMilli(block.time())));
+        ItemSentences.of(proved).forEach(out::println);
     }
 
     private void export(FolderFiles folder) throws IOException {

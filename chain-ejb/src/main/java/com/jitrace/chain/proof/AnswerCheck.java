@@ -45,7 +45,7 @@ public final class AnswerCheck {
             Set.of("STOLEN"));
 
     /** @param asOf the oldest block that the proof relies on; empty for a mistyped code */
-    public record Proved(String status, Optional<BlockHeader> asOf) {}
+    public record Proved(String status, Optional<BlockHeader> asOf, CanonicalJson answer) {}
 
     private final Signers signers;
     private final CanonicalJson answer;
@@ -62,7 +62,7 @@ public final class AnswerCheck {
     public static Proved check(Signers signers, CanonicalJson answer, Label label) {
         AnswerCheck check = new AnswerCheck(signers, answer);
         String status = check.status(label);
-        return new Proved(status, check.blocks.stream().min(Comparator.comparingLong(BlockHeader::time)));
+        return new Proved(status, check.blocks.stream().min(Comparator.comparingLong(BlockHeader::time)), answer);
     }
 
     private String status(Label label) {

@@ -134,6 +134,13 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
         String trusted = folder.resolve("mirror/chain/checkpoint").toString();
         expect(checkers, 0, "size \\d+, root \\S{44}, signed by 1 of 1: v1", site.item("SOLD"), "--chain", chain);
         expect(checkers, 1, "not proved: genesis", site.item("SOLD"), "--chain", "0".repeat(64));
+        expect(
+                checkers,
+                0,
+                "(?s)issued by .* for .*warning: The brand has recalled.*not checked: The proof does not cover the lot",
+                site.item("RECALLED"),
+                "--chain",
+                chain);
         expect(checkers, 2, "Add --from", answer, "--chain", chain);
         expect(checkers, 0, " is sold", answer, "--chain", chain, "--from", site.url());
         expect(checkers, 0, "the signed log adds", site.url(), "--chain", chain, "--since", trusted);

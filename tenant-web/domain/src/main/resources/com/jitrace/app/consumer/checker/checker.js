@@ -58,10 +58,35 @@ async function printProved({ signers, proved }, unchecked) {
   console.log(`proved: ${proved}\nnot checked: ${unchecked}`);
 }
 
-async function printItem(signers, code, { facts, proved }) {
+const WARNINGS = {
+  recalled: 'The brand has recalled the item. Do not use it.',
+  stolen: 'Its registered owner has reported it lost or stolen. Do not buy it.',
+  issued: 'The brand has not released the item for sale.',
+  cancelled: 'The brand has cancelled the code.',
+  destroyed: 'The item is recorded as destroyed.',
+};
+
+function printFacts({ brand, product, owner, reasons }, status) {
+  const isDoubt = reason => reason?.answer === 'DIFFERS' && /^(history|tag)\.|^status\.(lost|missing|expired)$/.test(reason.id);
+  const warnings = [
+    WARNINGS[status],
+    owner?.disputed && 'The brand disputes its registration. Do not buy it.',
+    owner?.recovery && 'A new key is announced that can take it from its owner. Do not buy it.',
+    Array.isArray(reasons) && reasons.some(isDoubt) && 'The server states a doubt that the chain cannot prove. Read the page of the item.',
+  ];
+  console.log(`issued by ${brand} for ${product.name}`.replace(/\p{Cc}/gu, ' '));
+  warnings.filter(Boolean).forEach(warning => console.log('warning: ' + warning));
+  console.log(
+    'not checked: The proof does not cover the lot, its dates, the certificate number, the headline, checks or marks.',
+  );
+  console.log('No proof shows that this label is on the right item.');
+}
+
+async function printItem(signers, code, { facts, proved, answer }) {
   if (facts.time) await printCheckpoint(signers);
   console.log(`proved: ${tidy(code).replace(/\W/g, '?')} is ${proved.status || (facts.time ? 'unknown' : 'mistyped')}`);
   if (facts.time) console.log(`as of block ${facts.height}, ${new Date(facts.time).toISOString()}`);
+  if (proved.status) printFacts(answer, proved.status);
 }
 
 async function onSite(files, { code, gtin }, pinned) {

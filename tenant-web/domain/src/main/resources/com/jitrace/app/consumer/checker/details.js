@@ -79,6 +79,24 @@ async function checkDetails(answer, gtin) {
   }
 }
 
+/** What each step of the verifier shows. */
+const CLAIMS = {
+  code: 'the code belongs to its batch',
+  brand: 'the batch is of the named brand',
+  state: "the item's state is that of the block",
+  age: 'the block is recent',
+  absent: 'the chain has no such batch',
+  journey: 'the journey is complete',
+  entries: 'each step is an entry of the log',
+  places: 'cities and days are those that were recorded',
+  sheet: "the product's words are the brand's",
+  shown: 'the verdict, sale and owner follow from the record',
+  block: 'the block is the last of the signed log',
+  signed: 'enough validators signed the log',
+  genesis: 'this is the expected chain',
+};
+const sentence = ({ id, result }) => `${id}: the proof ${result === 'no' ? 'contradicts' : 'does not show'} that ${CLAIMS[id]}`;
+
 /** Throws unless the answer is proved; `now` is left out for a saved one. */
 export async function provedAnswer(signers, answer, { code, gtin, now }) {
   checkForm(answer);
@@ -88,10 +106,10 @@ export async function provedAnswer(signers, answer, { code, gtin, now }) {
   // buyers may erase their city and day
   const excused = step => step.result === 'none' && step.id === 'places' && !answer.sale?.city;
   const faults = found.steps.filter(step => step.result !== 'ok' && !excused(step));
-  demand(!faults.length, faults.map(step => step.id).join(', '));
+  demand(!faults.length, faults.map(sentence).join('; '));
   demand(answer.state === 'MISTYPED' || (answer.code ?? tidy(code)) === tidy(code), 'code: the answer is about another one');
   if (found.proved.status) await checkDetails(answer, gtin);
-  return found;
+  return { ...found, answer };
 }
 
 /**
