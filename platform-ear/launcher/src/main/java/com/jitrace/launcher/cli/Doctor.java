@@ -61,6 +61,7 @@ final class Doctor {
                                 check(say, "chain", this::chain))
                         .indexOf(false)
                 < 0;
+        report(say, "NOTE", "diversion", settings.web().places()::requireSource);
         report(say, "NOTE", "packs", this::packs);
         report(
                 say,

@@ -66,4 +66,13 @@ public record PlaceGuessing(Optional<Path> database, String headers) {
         return Map.of(
                 "JITRACE_ADDRESS_DATABASE", database.map(Path::toString).orElse(""), "JITRACE_REGION_HEADERS", headers);
     }
+
+    /** Throws with what to set if no check can get a guessed place. */
+    public String requireSource() {
+        if (database.isEmpty() && headers.isEmpty()) {
+            throw new CannotStart("No source of places is set, so diversion is found only where consumers type a place."
+                    + " Set JITRACE_ADDRESS_DATABASE or JITRACE_REGION_HEADERS.");
+        }
+        return "checks get a guessed place";
+    }
 }

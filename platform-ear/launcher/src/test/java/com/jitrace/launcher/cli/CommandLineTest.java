@@ -110,6 +110,9 @@ class CommandLineTest {
 
     @Test
     void aMissingOrCutAddressDatabaseIsNamedByTheDoctorButDoesNotHinderAStop() throws IOException {
+        run("doctor");
+        assertThat(said()).contains("NOTE   diversion    No source of places is set");
+
         Path file = root.resolve("places.mmdb");
         environment.put("JITRACE_ADDRESS_DATABASE", "places.mmdb");
         assertThat(run("doctor")).isEqualTo(CommandLine.FAILED);
