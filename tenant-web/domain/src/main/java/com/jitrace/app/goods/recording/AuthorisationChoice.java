@@ -41,15 +41,14 @@ public class AuthorisationChoice {
         this.clock = clock;
     }
 
-    /** The id of the authorisation that fits best; empty when the party never had one. */
-    Optional<String> best(Session session, Act act, Optional<PlaceInput> where, BrandShare share) {
-        RequiredScope scope = new RequiredScope(act, share.products(), where.map(PlaceInput::region), clock.millis());
+    /** The authorisation that fits best; empty when the party never had one. */
+    Optional<CertifiedAuthorisation> best(Session session, Act act, Optional<PlaceInput> where, BrandShare share) {
+        RequiredScope scope = new RequiredScope(act, share.products(), where, clock.millis());
         String party = share.party().id();
         return cache.ifPresent(session, ALL, List.of())
                 .flatMap(all -> authorisation(all, party, scope))
                 .filter(cached -> fit(cached, scope) == MISFITS.size())
-                .or(() -> authorisation(model.authorisations(session), party, scope))
-                .map(CertifiedAuthorisation::id);
+                .or(() -> authorisation(model.authorisations(session), party, scope));
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
@@ -62,7 +61,7 @@ public class AuthorisationChoice {
         return refusal(
                 cache.get(session, ALL, List.of(), () -> List.copyOf(model.authorisations(session))),
                 partner.id(),
-                new RequiredScope(act, products, where.map(PlaceInput::region), clock.millis()));
+                new RequiredScope(act, products, where, clock.millis()));
     }
 
     static Optional<Refusal> refusal(List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
@@ -85,12 +84,13 @@ public class AuthorisationChoice {
                 "refusal." + MISFITS.get(fit).name(),
                 Optional.empty(),
                 MISFITS.get(fit) == Reason.AUTH_REGION
-                        ? Optional.of(new UncoveredRegion(scope.region().orElse(""), allowed))
+                        ? Optional.of(new UncoveredRegion(
+                                scope.where().map(PlaceInput::region).orElse(""), allowed))
                         : Optional.empty()));
     }
 
     /** What an authorisation has to cover. */
-    record RequiredScope(Act act, Set<String> products, Optional<String> region, long time) {}
+    record RequiredScope(Act act, Set<String> products, Optional<PlaceInput> where, long time) {}
 
     /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
     static Optional<CertifiedAuthorisation> authorisation(
@@ -113,6 +113,9 @@ public class AuthorisationChoice {
         } else if (!scope.products().stream().allMatch(auth::covers)) {
             return 3;
         }
-        return auth.coversRegion(scope.region().orElse("")) ? MISFITS.size() : MISFITS.size() - 1;
+        return auth.coversRegion(
+                        scope.where().map(place -> place.codeUnder(auth)).orElse(""))
+                ? MISFITS.size()
+                : MISFITS.size() - 1;
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
@@ -48,7 +49,7 @@ class DetailsFactory {
         private final Session session;
         private final List<Opening> openings = new ArrayList<>();
         private final Map<List<Object>, Details> byEventAndParty = new HashMap<>();
-        private final Map<List<Object>, Optional<String>> chosen = new HashMap<>();
+        private final Map<List<Object>, Optional<CertifiedAuthorisation>> chosen = new HashMap<>();
 
         private Series(Session session) {
             this.session = session;
@@ -62,11 +63,20 @@ class DetailsFactory {
                     : chosen.computeIfAbsent(
                                     List.of(
                                             event.act(),
-                                            event.where().map(PlaceInput::region),
+                                            event.where(),
                                             share.party().id(),
                                             share.products()),
                                     first -> authorisations.best(session, event.act(), event.where(), share))
-                            .map(details::withAuth);
+                            .map(authorisation -> under(authorisation, details, event));
+        }
+
+        private Details under(CertifiedAuthorisation authorisation, Details details, Recording.Event event) {
+            return details.place()
+                    .flatMap(place -> event.where()
+                            .map(where -> new Place(place.country(), where.codeUnder(authorisation), place.open())))
+                    .map(details::withPlace)
+                    .orElse(details)
+                    .withAuth(authorisation.id());
         }
 
         void storeOpenings() {

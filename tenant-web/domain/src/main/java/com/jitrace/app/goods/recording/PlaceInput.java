@@ -1,7 +1,9 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Cities;
 import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,6 +35,17 @@ public record PlaceInput(String region, String city) {
 
     public static PlaceInput of(Site site) {
         return new PlaceInput(site.region(), site.city());
+    }
+
+    /** The code for an entry. Validators compare codes as texts, so a place takes the level of ISO 3166-2 that its authorisation names. */
+    public String codeUnder(CertifiedAuthorisation authorisation) {
+        return Areas.withParents(region).stream()
+                .filter(authorisation::coversRegion)
+                .findFirst()
+                .or(() -> city.isEmpty()
+                        ? Optional.empty()
+                        : Cities.partOf(region, city).filter(authorisation::coversRegion))
+                .orElse(region);
     }
 
     /** The value for the commitment: the city, and the day there. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthorisationChoiceTest {
     private static final AuthorisationChoice.RequiredScope SALE =
-            new AuthorisationChoice.RequiredScope(Act.SELL, Set.of("p"), Optional.of("DE-HH"), 100);
+            new AuthorisationChoice.RequiredScope(Act.SELL, Set.of("p"), PlaceInput.read("DE-HH", ""), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {
