@@ -24,9 +24,9 @@
   @endif
   @for(var own : links)
     <section class="verdict ${own.colour()}">
-      <p class="label">@template.icon(own.colour())${own.warned() ? own.wording().label() : text.say("own.title")}</p>
-      <h1>${own.warned() ? own.wording().headline() : text.say("own.head")}</h1>
-      <p class="advice">${own.warned() ? own.wording().advice() : text.say("own.clear")}</p>
+      <p class="label">@template.icon(own.colour())${own.label()}</p>
+      <h1>${own.headline()}</h1>
+      <p class="advice">${own.advice()}</p>
       <p class="note">${text.say("own.for")} <q
           data-testid="for">${own.link().request().subject()}</q><br />${text.say("own.elsewhere")}</p>
       <p class="note" data-testid="which-item"><strong>${own.whichItem()}</strong></p>

@@ -37,6 +37,7 @@
       <label for="region">${text.say("place.region", place.countryName())}</label>
       @template.kept(page)
       <select id="region" name="region" required="required" data-testid="region">
+        <option value="${place.country()}">${text.say("place.whole-country", place.countryName())}</option>
         @for(var one : regions)
           <option value="${one.code()}">${one.name()}</option>
         @endfor

@@ -16,6 +16,9 @@
       <p class="${reason.isNote() ? "note" : "reason amber"}" data-testid="pack-reason">${reason.text().in(text.language())}</p>
     @endif
   @endfor
+  @if(!card.earlierChecks().isEmpty())
+    <p class="note" data-testid="earlier-checks">${card.earlierChecks()}</p>
+  @endif
   @if(!card.facts().isEmpty())
     <p class="note" data-testid="since-sale">${card.facts()}</p>
   @endif
@@ -35,7 +38,7 @@
     <a class="button" href="${card.report()}" data-testid="report-now">${text.say("page.report")}</a>
   @endif
   @if(card.isOtherRegion())
-    <a class="button" href="${card.reportOf("UNAUTHORISED_SELLER")}" data-testid="report-now">${text.say("page.report-shop")}</a>
+    <a class="button plain" href="${card.reportOf("UNAUTHORISED_SELLER")}" data-testid="report-now">${text.say("page.report-shop")}</a>
   @endif
   @if(page.state().equals("MATCH") && page.isComparable())
     <a class="button" href="#compare">${text.say("page.compare")}</a>

@@ -23,7 +23,7 @@ function deadline() {
 /** GET, or POST with a body. Gives JSON or a Blob; throws a Refusal. */
 export async function ask(path, body, {headers = {}, credentials = 'omit'} = {}) {
   const answer = await fetch('/api/v1/' + path, {
-    method: body ? 'POST' : 'GET', body: body && JSON.stringify(body), credentials, signal: deadline(),
+    method: body ? 'POST' : 'GET', body: body instanceof Blob ? body : body && JSON.stringify(body), credentials, signal: deadline(),
     headers: {'Content-Type': 'application/json', 'X-JiTrace': 'app', ...headers},
   }).catch(() => Promise.reject(new Refusal('OFFLINE')));
   if (answer.headers.has(WORK) && !headers[WORK]) return ask(path, body, {headers: {...headers, [WORK]: await solve(answer.headers.get(WORK))}, credentials});

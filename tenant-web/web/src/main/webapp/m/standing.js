@@ -85,6 +85,6 @@ export async function keepFilled(screen, box, content) {
     await fill(!fresh && aside('items.stale'));
   }
   document.onvisibilitychange = () => !document.hidden && screen.isShown() && update();
-  await fill();
+  await fill((await allItems()).length && aside('items.checking'));
   await update();
 }

@@ -103,6 +103,11 @@ class BrandJourneyIT {
     }
 
     @Test
+    void stolenGoodsAreFoundInAShop() throws IOException {
+        new MarketWalk(office).findStolenGoodsInAShop();
+    }
+
+    @Test
     void aPersonIsAppointedDisabledAndErased() {
         new TeamWalk(office).appointAndErase();
     }
@@ -144,5 +149,11 @@ class BrandJourneyIT {
     @Test
     void aPasswordLinkOfAnOperatorIsConfirmedByAnother() {
         new TeamWalk(office).confirmPasswordLink();
+    }
+
+    @Tag("deep-app")
+    @Test
+    void aForeignLinkAndARemovedCodeReachTheBrand() {
+        new MarketWalk(office).followReportsWithoutACode();
     }
 }

@@ -25,6 +25,8 @@ record DemoTourWalk(SharedSite site) {
             page.navigate(site.url() + "/demo");
             page.getByTestId("story-copy").locator("button").click();
             page.waitForURL("**/console/alerts.xhtml");
+            assertThat(page.getByTestId("alert").first())
+                    .containsText("31 items of Bodegas del Puerto were checked in Poland");
 
             page.navigate(site.url() + "/demo");
             String part = page.getByTestId("story-part").locator("code").innerText();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -32,10 +33,13 @@ record InputsWalk(FreshBrand site, OrganisationClient brand, Desk desk, List<Str
         String gtin = codes.getFirst()[1];
         for (String form : ScannedForms.everyNth(TestSize.of("inputs.everyNthForm", 1, 10), code, gtin)) {
             String query = URLEncoder.encode(form, StandardCharsets.UTF_8);
-            assertThat(site.send(HttpRequest.newBuilder(URI.create(site.url() + "/verify?code=" + query)))
-                            .headers()
+            HttpResponse<String> start =
+                    site.send(HttpRequest.newBuilder(URI.create(site.url() + "/verify?code=" + query)));
+            // a link of another host gets a warning, which leads to the record
+            assertThat(start.headers()
                             .firstValue("Location")
-                            .orElseThrow())
+                            .orElseGet(() -> start.body()
+                                    .replaceFirst("(?s).*href=\"([^\"?]*)[^\"]*\" data-testid=\"to-record\".*", "$1")))
                     .as("page " + form)
                     .endsWithIgnoringCase("/" + code);
             assertThat(desk.page()

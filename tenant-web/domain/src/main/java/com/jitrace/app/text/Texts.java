@@ -30,6 +30,7 @@ public final class Texts {
             "insight",
             "labels",
             "line",
+            "market",
             "owner",
             "ownercare",
             "packs",

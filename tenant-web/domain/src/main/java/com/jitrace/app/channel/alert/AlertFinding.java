@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.alert;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -19,6 +20,9 @@ public record AlertFinding(
         List<Reason> reasons) {
     public static final int PLACES_MAX = 50;
 
+    /** A finding about a partner's goods as a whole counts the checks of this time, and a decision on it holds as long. */
+    public static final Duration PARTNER_PERIOD = Duration.ofDays(90);
+
     /**
      * The goods concerned; texts are "" where they are not known or not all the same.
      *
@@ -27,6 +31,9 @@ public record AlertFinding(
      * @param index the one item, or -1
      */
     public record Goods(String productId, String lot, String ref, int index) {
+        /** Goods of several products. */
+        public static final Goods MIXED = new Goods("", "", "", -1);
+
         public boolean isOneItem() {
             return index >= 0;
         }
@@ -34,7 +41,7 @@ public record AlertFinding(
 
     /**
      * @param times how often it happened: checks, attempts or reports
-     * @param places ISO 3166-2 regions, the most frequent first
+     * @param places regions and countries, the most frequent first
      */
     public record Extent(int items, int times, List<String> places) {
         public Extent {
@@ -55,5 +62,10 @@ public record AlertFinding(
 
     public AlertFinding {
         reasons = List.copyOf(reasons);
+    }
+
+    /** Whether it is about a partner's goods as a whole. */
+    public boolean isOfPartner() {
+        return subject.equals(partner);
     }
 }

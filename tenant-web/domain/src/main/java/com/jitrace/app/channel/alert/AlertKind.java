@@ -8,9 +8,15 @@ public enum AlertKind {
     CHECKS_AFTER_SALE(false),
     /** The taps of an item's NFC tag suggest a copy. */
     TAG(false),
-    /** Items of a partner's lot are checked outside its territory. */
+    /** Items of a partner's lot, or of its lots together, are checked outside its territory. */
     DIVERSION(false),
+    /** Most of the items that a partner recorded as sold are checked in other countries. */
+    SALES_ABROAD(false),
     MISSING_GOODS_CHECKED(false),
+    /** Consumers check goods that the brand has marked as lost or stolen. */
+    LOST_GOODS_CHECKED(false),
+    /** Somebody has received, shipped or sold such goods. */
+    LOST_GOODS_RECORDED(true),
     UNRELEASED_GOODS_CHECKED(false),
     CANCELLED_GOODS_CHECKED(false),
     /** Goods are checked that are with a partner whose authorisations have ended. */
@@ -21,12 +27,24 @@ public enum AlertKind {
     FOREIGN_RETURN(true),
     /** A buyer tried to register an unsold item far from where the record has it. */
     FAR_REGISTRATION(true),
+    /** An item was registered with its hidden code, after a check far from where the record has it. */
+    FAR_CHECK_REGISTRATION(true),
     /** A buyer knew the hidden code of an item that is not released. */
     UNRELEASED_REGISTRATION(true),
     /** A receiver has reported goods missing. */
     NOT_ARRIVED(true),
     LATE_SHIPMENT(false),
-    CONSUMER_REPORT(true);
+    CONSUMER_REPORT(true),
+    /** A person of the brand bought goods, and opened a case. */
+    TEST_PURCHASE(true),
+    /** A person of the brand scanned a seller's shelf. */
+    SHOP_VISIT(true);
+
+    /** We assume that consumers check one item in so many, so each check stands for that many items. */
+    private static final int ITEMS_PER_CHECK = 30;
+
+    /** Nearly all late goods arrive. */
+    private static final int LATE_ITEMS_PER_LOSS = 100;
 
     private final boolean eachFindingCounts;
 
@@ -37,5 +55,25 @@ public enum AlertKind {
     /** Whether any new finding opens a new alert after a decision; otherwise the figures must have doubled, or the signs grown stronger. */
     boolean eachFindingCounts() {
         return eachFindingCounts;
+    }
+
+    /** The items that are probably at stake, as an SQL expression over the alert {@code a}. */
+    String likelyHarm() {
+        return switch (this) {
+            case COPY, CHECKS_AFTER_SALE, TAG, CONSUMER_REPORT -> "a.times * " + ITEMS_PER_CHECK;
+            case DIVERSION,
+                    SALES_ABROAD,
+                    MISSING_GOODS_CHECKED,
+                    LOST_GOODS_CHECKED,
+                    UNRELEASED_GOODS_CHECKED,
+                    CANCELLED_GOODS_CHECKED,
+                    FAR_REGISTRATION,
+                    FAR_CHECK_REGISTRATION,
+                    UNRELEASED_REGISTRATION,
+                    TEST_PURCHASE -> "a.items * " + ITEMS_PER_CHECK;
+            case ENDED_PARTNER, LOST_GOODS_RECORDED, REFUSED_ATTEMPT, FOREIGN_RETURN, NOT_ARRIVED, SHOP_VISIT ->
+                "a.items";
+            case LATE_SHIPMENT -> "a.items / " + LATE_ITEMS_PER_LOSS;
+        };
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -12,18 +13,22 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Notifies a brand's people of strong alerts, on their overview and by mail as each has chosen. */
+/** Notifies a brand's people of strong alerts, on their overview and by mail as each has chosen, and of medium ones in the daily mail. */
 @ApplicationScoped
 class AlertNotifications implements Subscriber {
     /** A leak at the printer turns hundreds of codes amber in one night; the list has them all. */
     static final int NOTIFIED_PER_HOUR_MAX = 10;
 
+    private static final int IN_DAILY_MAIL_PER_HOUR_MAX = 50;
+
     private static final String KIND = "alert.raised";
+    private static final Set<Role> READERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
 
     private final Databases databases;
     private final Notifying notifying;
@@ -50,29 +55,38 @@ class AlertNotifications implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         AlertRaised raised = event.as(AlertRaised.class);
         if (raised.strength().equals(Strength.STRONG.name())) {
-            databases
-                    .of(
-                            organisation,
-                            session -> new Alerts(session)
-                                    .find(raised.alert())
-                                    .filter(alert -> alert.isOpen() && hasRoom(session)))
-                    .ifPresent(alert -> notifying.roles(
-                            organisation, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER), event, news(alert)));
+            news(organisation, raised, KIND, NOTIFIED_PER_HOUR_MAX)
+                    .ifPresent(news -> notifying.roles(organisation, READERS, event, news));
+        } else if (raised.strength().equals(Strength.MEDIUM.name())) {
+            news(organisation, raised, Notification.DAILY_ALERT, IN_DAILY_MAIL_PER_HOUR_MAX)
+                    .ifPresent(news -> notifying.rolesByMail(organisation, READERS, event, news));
         }
         return Result.DONE;
     }
 
-    private boolean hasRoom(Session session) {
-        long since = clock.millis() - Duration.ofHours(1).toMillis();
-        return Sql.of("SELECT COUNT(DISTINCT source) FROM notice WHERE kind = ? AND told_at > ?", KIND, since)
-                        .number(session)
-                < NOTIFIED_PER_HOUR_MAX;
+    private Optional<NewNotification> news(OrganisationId brand, AlertRaised raised, String kind, int perHourMax) {
+        return databases.of(
+                brand,
+                session -> new Alerts(session)
+                        .find(raised.alert())
+                        .filter(alert -> alert.isOpen() && hasRoom(session, kind, perHourMax))
+                        .map(alert -> news(kind, alert)));
     }
 
-    private static NewNotification news(Alert alert) {
+    private boolean hasRoom(Session session, String kind, int perHourMax) {
+        long since = clock.millis() - Duration.ofHours(1).toMillis();
+        return Sql.of("SELECT COUNT(DISTINCT source) FROM notice WHERE kind = ? AND told_at > ?", kind, since)
+                        .number(session)
+                < perHourMax;
+    }
+
+    private static NewNotification news(String kind, Alert alert) {
         String names = Stream.of(alert.partnerName(), alert.productName())
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.joining(" · "));
-        return new NewNotification(KIND, alert.finding().kind() + " " + names, "/console/case.xhtml?id=" + alert.id());
+        return new NewNotification(
+                kind,
+                alert.finding().kind() + " " + (names.isEmpty() ? "#" + alert.id() : names),
+                "/console/case.xhtml?id=" + alert.id());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -14,7 +15,7 @@ public record AlertWording(Alert alert, Texts text) {
         return text.say(key("title"));
     }
 
-    /** What happened, with the figures, the partner and the places. */
+    /** What happened, with the figures, the partner, the places and the argument of the first reason. */
     public String sentence() {
         AlertFinding.Extent extent = alert.finding().extent();
         return text.say(
@@ -23,7 +24,11 @@ public record AlertWording(Alert alert, Texts text) {
                 extent.times(),
                 partner(),
                 places(),
-                extent.places().size());
+                extent.places().size(),
+                alert.finding().reasons().stream()
+                        .findFirst()
+                        .map(AlertFinding.Reason::argument)
+                        .orElse(""));
     }
 
     /** What to do first. */
@@ -35,8 +40,9 @@ public record AlertWording(Alert alert, Texts text) {
         return alert.finding().reasons().stream().map(this::reason).toList();
     }
 
+    /** Its text has the argument as a number or place in {0}, and as it was typed in {1}. */
     public String reason(AlertFinding.Reason reason) {
-        return text.say("alert.reason." + reason.id(), argument(reason.argument()));
+        return text.say("alert.reason." + reason.id(), argument(reason.argument()), reason.argument());
     }
 
     /** The product with its lot, or "". */
@@ -75,7 +81,7 @@ public record AlertWording(Alert alert, Texts text) {
         if (argument.matches("\\d{1,18}")) {
             return Long.parseLong(argument);
         }
-        return Regions.known(argument) ? Regions.name(argument, text.language()) : argument;
+        return Areas.known(argument) ? Regions.name(argument, text.language()) : argument;
     }
 
     private String key(String part) {

@@ -13,6 +13,9 @@ import org.hibernate.Session;
 
 /** A brand's stored alerts, in the caller's transaction on its database. */
 public record Alerts(Session session) {
+    /** For callers that cache what they read here. */
+    public static final List<String> TABLES = List.of("alert", "alert_code");
+
     public Optional<Alert> find(long id) {
         return where(Sql.of("a.id = ?", id)).stream().findFirst();
     }
@@ -35,6 +38,53 @@ public record Alerts(Session session) {
     /** The alerts about one item, newest first. */
     public List<Alert> ofItem(String ref, int index) {
         return where(Sql.of("a.ref = ? AND a.item_index = ? ORDER BY a.id DESC", ref, index));
+    }
+
+    /** A query for the items of a batch whose codes an open alert doubts that is not weak. */
+    public static Sql doubtedItems(String ref) {
+        return Sql.of(
+                "SELECT item_index FROM alert WHERE ref = ? AND item_index >= 0 AND closed_as = 0 AND strength > 0 UNION ALL"
+                        + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND a.strength > 0",
+                ref,
+                ref);
+    }
+
+    /** Notes that an alert about several items doubts the code of this one. */
+    public void addCode(long id, String ref, int index) {
+        Sql.of(
+                        "INSERT INTO alert_code (ref, item_index, alert_id) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ref = ref",
+                        ref,
+                        index,
+                        id)
+                .execute(session);
+    }
+
+    /** The alerts of a kind about a partner, open or not. */
+    public List<Alert> ofPartner(AlertKind kind, String party) {
+        return where(Sql.of("a.kind = ? AND a.partner = ?", kind.name(), party));
+    }
+
+    /** @param condition on the alert {@code a} */
+    public List<Alert> open(Sql condition) {
+        return where(Sql.of("a.closed_as = 0 AND ?", condition));
+    }
+
+    /** The ids of the first alerts of a list, without those that were opened after this time. */
+    public List<Long> matching(AlertFilter filter, String account, long openedUntil, int rowsMax) {
+        return Sql.of(
+                        "SELECT id FROM alert a WHERE ? AND opened_at <= ? ORDER BY id LIMIT ?",
+                        filter.condition(account),
+                        openedUntil,
+                        rowsMax)
+                .list(session, row -> row.getLong(1));
+    }
+
+    /** The rows {@code partner, decided_at} with the time at which a person last decided such an alert. */
+    public static Sql lastDecisions(AlertKind kind) {
+        return Sql.of(
+                "SELECT partner, MAX(changed_at) AS decided_at FROM alert WHERE kind = ? AND decision NOT IN ('', ?) GROUP BY partner",
+                kind.name(),
+                Alert.ENDED);
     }
 
     /** @param account or "" for nobody */

@@ -78,12 +78,15 @@ public class RaisingAlerts {
                 .forEach(id -> new Alerts(session).decide(id, Alert.ENDED, now));
     }
 
-    private static boolean isNews(Alert before, AlertFinding finding) {
+    private boolean isNews(Alert before, AlertFinding finding) {
         AlertFinding.Extent then = before.finding().extent();
         AlertFinding.Extent now = finding.extent();
         if (before.isOpen()) {
             return !before.finding().equals(finding);
         } else if (before.decision().equals(Alert.ENDED) || isStronger(finding, before.finding())) {
+            return true;
+        } else if (finding.isOfPartner()
+                && clock.millis() - before.changedAt() > AlertFinding.PARTNER_PERIOD.toMillis()) {
             return true;
         } else if (finding.kind().eachFindingCounts()) {
             return now.items() > then.items() || now.times() > then.times();

@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.alert;
 
-/** How strong the evidence for an alert is, in ascending order. Only strong alerts are mailed. */
+/** How strong the evidence for an alert is, in ascending order. Strong alerts are mailed at once, medium ones once a day. */
 public enum Strength {
     WEAK(0),
     MEDIUM(1),

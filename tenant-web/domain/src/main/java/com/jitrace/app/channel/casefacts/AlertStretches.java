@@ -3,8 +3,13 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ForeignReturnRows;
+import com.jitrace.app.sync.readmodel.Holdings;
+import java.time.Duration;
 
 /** Says in SQL which items an alert is about. */
 final class AlertStretches {
@@ -18,8 +23,14 @@ final class AlertStretches {
                 "SELECT ref, item_index AS first_index, item_index AS last_index, places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0",
                 alert.id());
         return switch (finding.kind()) {
-            case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, UNRELEASED_REGISTRATION -> item;
-            case DIVERSION -> sighted(Concern.OUTSIDE, ofLot(finding));
+            case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, FAR_CHECK_REGISTRATION, UNRELEASED_REGISTRATION ->
+                item;
+            case DIVERSION -> sighted(Concern.OUTSIDE, finding.isOfPartner() ? ofPartner(alert) : ofLot(finding));
+            case SALES_ABROAD -> sighted(Concern.SOLD, ofPartner(alert).andIf(true, "abroad"));
+            case LOST_GOODS_CHECKED ->
+                sighted(Concern.LOST, Sightings.among(GoodsMarks.lostItems(Long.parseLong(finding.subject()))));
+            case LOST_GOODS_RECORDED -> Holdings.handledAmong(GoodsMarks.lostItems(Long.parseLong(finding.subject())));
+            case TEST_PURCHASE, SHOP_VISIT -> VisitedItems.of(alert);
             case MISSING_GOODS_CHECKED -> sighted(Concern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(Concern.ENDED_PARTNER, ofLot(finding));
             case UNRELEASED_GOODS_CHECKED -> sighted(Concern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));
@@ -40,17 +51,26 @@ final class AlertStretches {
                 Sql.of(
                         "SELECT r.ref, r.first_index, r.last_index, '' AS places, r.addressee AS holder FROM rm_holding h"
                                 + " JOIN rm_run r ON r.ref = h.ref AND r.custodian = h.custodian AND r.addressee = h.addressee AND r.place = h.place AND r.status = h.status"
-                                + " WHERE h.addressee = ? AND h.ref = ? AND h.due BETWEEN 1 AND ?",
+                                + " WHERE h.addressee = ? AND ? IN ('', h.ref) AND ?",
                         finding.partner(),
                         goods.ref(),
-                        now);
+                        new Arrivals("h", now).isLate());
             case CONSUMER_REPORT ->
                 Sql.of(
                         "SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"
                                 + " MAX(a.partner) AS holder FROM alert a JOIN case_report c ON c.alert_id = a.id AND c.raised JOIN problem_report p ON p.id = c.report_id"
-                                + " WHERE a.id = ? GROUP BY p.ref, p.item_index",
+                                + " WHERE a.id = ? AND p.ref <> '' GROUP BY p.ref, p.item_index",
                         alert.id());
         };
+    }
+
+    private static Sql ofPartner(Alert alert) {
+        return Sql.of(
+                "holder = ? AND epoch_day >= ?",
+                alert.finding().partner(),
+                Duration.ofMillis(alert.openedAt())
+                        .minus(AlertFinding.PARTNER_PERIOD)
+                        .toDays());
     }
 
     private static Sql ofLot(AlertFinding finding) {

@@ -62,7 +62,7 @@ public record CaseFacts(Session session, Alert alert, long now) {
                                 CheckPlace.read(row.getString("places")),
                                 row.getString("holder")));
         return new CaseItems(
-                new ItemLines(session, alert.finding().partner(), names())
+                new ItemLines(session, alert.finding().partner(), names(session))
                         .of(stretches.stream().limit(STRETCHES_MAX).toList()),
                 stretches.size() > STRETCHES_MAX);
     }
@@ -123,7 +123,7 @@ public record CaseFacts(Session session, Alert alert, long now) {
         if (!goods.isOneItem()) {
             return List.of();
         }
-        Map<String, String> names = names();
+        Map<String, String> names = names(session);
         return Sql.of(
                         "SELECT IF(captured_at > 0, captured_at, block_time), act, author, to_party, region FROM rm_event"
                                 + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
@@ -144,7 +144,7 @@ public record CaseFacts(Session session, Alert alert, long now) {
     /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
     public String territory(Texts text) {
         AlertFinding finding = alert.finding();
-        if (finding.kind() != AlertKind.DIVERSION) {
+        if (finding.kind() != AlertKind.DIVERSION && finding.kind() != AlertKind.SALES_ABROAD) {
             return "";
         }
         List<CertifiedAuthorisation> own = session.createQuery(
@@ -166,7 +166,7 @@ public record CaseFacts(Session session, Alert alert, long now) {
     }
 
     /** Of the brand and its partners, by party. */
-    private Map<String, String> names() {
+    static Map<String, String> names(Session session) {
         Map<String, String> names = new HashMap<>();
         Sql.of(
                         "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")

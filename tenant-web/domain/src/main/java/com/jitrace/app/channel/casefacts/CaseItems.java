@@ -53,10 +53,20 @@ public record CaseItems(List<ItemLine> lines, boolean cut) {
     /** For people: items are counted from 1, and a byte order mark tells spreadsheets the encoding. */
     public String csv(Texts text) {
         StringBuilder csv = new StringBuilder("\uFEFF");
-        csv.append(CsvLine.of(
-                Stream.of("batch", "first", "last", "case", "pallet", "shipped", "sender", "places", "holder")
-                        .map(column -> text.say("case.column." + column))
-                        .toList()));
+        csv.append(CsvLine.of(Stream.of(
+                        "batch",
+                        "first",
+                        "last",
+                        "case",
+                        "pallet",
+                        "shipped",
+                        "sender",
+                        "places",
+                        "holder",
+                        "order",
+                        "despatch")
+                .map(column -> text.say("case.column." + column))
+                .toList()));
         lines.forEach(line -> csv.append(CsvLine.of(List.of(
                 line.items().ref(),
                 String.valueOf(line.items().first() + 1),
@@ -66,7 +76,9 @@ public record CaseItems(List<ItemLine> lines, boolean cut) {
                 line.shipment().day(),
                 line.shipment().sender(),
                 line.placesIn(text),
-                line.holder()))));
+                line.holder(),
+                line.shipment().order(),
+                line.shipment().despatch()))));
         return cut ? csv + CsvLine.of(List.of(text.say("case.items-cut", count()))) : csv.toString();
     }
 

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Neighbouring items of a case about which the same is known.
@@ -24,9 +25,13 @@ public record ItemLine(
         Shipment shipment,
         List<CheckPlace> places,
         String holder) {
-    /** @param at milliseconds since 1970 */
-    public record Shipment(long at, String sender) {
-        public static final Shipment NONE = new Shipment(0, "");
+    /**
+     * @param at milliseconds since 1970
+     * @param order its number, or ""
+     * @param despatch its number, or ""
+     */
+    public record Shipment(long at, String sender, String order, String despatch) {
+        public static final Shipment NONE = new Shipment(0, "", "", "");
 
         /** The day in UTC, or "". */
         public String day() {
@@ -37,7 +42,12 @@ public record ItemLine(
         }
 
         public String in(Texts text) {
-            return sender.isEmpty() ? day() : text.say("case.shipped", day(), sender);
+            return Stream.of(
+                            sender.isEmpty() ? day() : text.say("case.shipped", day(), sender),
+                            order.isEmpty() ? "" : text.say("case.order", order),
+                            despatch.isEmpty() || despatch.equals(order) ? "" : text.say("case.despatch", despatch))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(" · "));
         }
     }
 

@@ -1,13 +1,17 @@
 package com.jitrace.app.channel.casefacts;
 
+import com.jitrace.app.goods.despatch.DespatchRows;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumbers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -86,19 +90,27 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
                         first)
                 .list(session, row -> packing(row, ItemLine.Shipment.NONE))
                 .forEach(packings::put);
+        Map<String, Optional<DespatchAdvice>> numbers = new HashMap<>();
         Sql.of(
                         "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit), IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)),"
-                                + " IF(e.captured_at > 0, e.captured_at, e.block_time), e.author FROM rm_event e"
+                                + " IF(e.captured_at > 0, e.captured_at, e.block_time), e.author, e.entry FROM rm_event e"
                                 + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
                                 + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index",
                         ref,
                         last,
                         first,
                         holder)
-                .list(
-                        session,
-                        row -> packing(
-                                row, new ItemLine.Shipment(row.getLong(5), names.getOrDefault(row.getString(6), ""))))
+                .list(session, row -> {
+                    Optional<DespatchAdvice> advice =
+                            numbers.computeIfAbsent(row.getString(7), new DespatchRows(session)::adviceOf);
+                    return packing(
+                            row,
+                            new ItemLine.Shipment(
+                                    row.getLong(5),
+                                    names.getOrDefault(row.getString(6), ""),
+                                    advice.map(DespatchAdvice::order).orElse(""),
+                                    advice.map(DespatchAdvice::despatch).orElse("")));
+                })
                 .forEach(packings::put);
         return packings;
     }

@@ -39,6 +39,7 @@ public enum CaseDecision {
                                 AlertKind.TAG,
                                 AlertKind.CHECKS_AFTER_SALE,
                                 AlertKind.FAR_REGISTRATION,
+                                AlertKind.FAR_CHECK_REGISTRATION,
                                 AlertKind.UNRELEASED_REGISTRATION)
                         .contains(alert.finding().kind());
     }

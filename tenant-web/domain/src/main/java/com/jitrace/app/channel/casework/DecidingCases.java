@@ -1,6 +1,7 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Alerts;
@@ -17,13 +18,17 @@ import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Closes alerts with a decision, and marks codes. Both are entered in the security log. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class DecidingCases {
+    public static final int AT_ONCE_MAX = 500;
+
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final Events events;
@@ -57,6 +62,23 @@ public class DecidingCases {
                             mark(session, new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
             return CaseOutcome.DONE;
         });
+    }
+
+    /** Gives the first {@value #AT_ONCE_MAX} of these alerts one decision, each by itself, and counts the outcomes. */
+    public Map<CaseOutcome, Long> decideAll(List<Long> ids, CaseDecision decision, String words) {
+        return ids.stream()
+                .distinct()
+                .limit(AT_ONCE_MAX)
+                .collect(Collectors.groupingBy(id -> decide(id, decision, words), Collectors.counting()));
+    }
+
+    /** The same for the alerts of a list as it was shown at this time, in milliseconds since 1970. */
+    public Map<CaseOutcome, Long> decideAll(AlertFilter filter, long shownAt, CaseDecision decision, String words) {
+        return decideAll(
+                unitOfWork.inOwnDatabase(session ->
+                        new Alerts(session).matching(filter, unitOfWork.user().accountId(), shownAt, AT_ONCE_MAX)),
+                decision,
+                words);
     }
 
     /**

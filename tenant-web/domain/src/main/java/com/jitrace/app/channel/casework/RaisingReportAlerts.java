@@ -2,6 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportReceived;
@@ -66,9 +67,9 @@ class RaisingReportAlerts implements Subscriber {
         });
     }
 
-    /** The operators' reports name no item, so they raise nothing. */
+    /** The operators' reports name no product, so they raise nothing. */
     private static boolean isNew(Session session, ProblemReport report) {
-        return !report.ref().isEmpty()
+        return !report.productId().isEmpty()
                 && report.status() != ReportStatus.CLOSED
                 && Sql.of("SELECT COUNT(*) FROM case_report WHERE report_id = ? AND raised", report.id())
                                 .number(session)
@@ -93,7 +94,7 @@ class RaisingReportAlerts implements Subscriber {
                 open.id(),
                 report.id());
         ReportTally tally = Sql.of(
-                        "SELECT COUNT(*), COUNT(DISTINCT ref, item_index), COUNT(DISTINCT reported_at DIV ?) FROM ?",
+                        "SELECT COUNT(*), COUNT(DISTINCT NULLIF(ref, ''), item_index), COUNT(DISTINCT reported_at DIV ?) FROM ?",
                         DAY_MILLIS,
                         reports)
                 .list(
@@ -112,16 +113,23 @@ class RaisingReportAlerts implements Subscriber {
                 new AlertFinding.Goods(report.productId(), "", "", -1),
                 new AlertFinding.Extent(tally.items(), tally.reports(), places),
                 tally.reasons());
-        raising.raise(session, finding)
-                .ifPresent(alert -> Sql.of(
-                                "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
-                                alert.id(),
-                                report.id())
-                        .execute(session));
+        raising.raise(session, finding).ifPresent(alert -> {
+            Sql.of(
+                            "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
+                            alert.id(),
+                            report.id())
+                    .execute(session);
+            if (!report.ref().isEmpty()) {
+                new Alerts(session).addCode(alert.id(), report.ref(), report.itemIndex());
+            }
+        });
     }
 
-    /** The partner that has, expects or sold the item; "" when that is the brand. */
+    /** The partner that has, expects or sold the item; "" when that is the brand, or the item is not known. */
     private String partner(Session session, ProblemReport report) {
+        if (report.ref().isEmpty()) {
+            return "";
+        }
         ItemState state = model.state(session, report.ref(), report.itemIndex());
         return Sql.of(
                         "SELECT party_id FROM partner WHERE party_id = ?",

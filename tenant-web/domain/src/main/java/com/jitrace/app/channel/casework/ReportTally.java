@@ -5,6 +5,7 @@ import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.report.ReportKind;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The reports of one kind about one partner's items of a product.
@@ -21,7 +22,13 @@ record ReportTally(ReportKind kind, int reports, int items, int days) {
         if (items >= STRONG_ITEMS && days >= STRONG_DAYS) {
             return Strength.STRONG;
         }
-        return reports > 1 || kind == ReportKind.COPIED || kind == ReportKind.UNAUTHORISED_SELLER
+        return reports > 1
+                        || Set.of(
+                                        ReportKind.COPIED,
+                                        ReportKind.UNAUTHORISED_SELLER,
+                                        ReportKind.CODE_MISSING,
+                                        ReportKind.FOREIGN_LINK)
+                                .contains(kind)
                 ? Strength.MEDIUM
                 : Strength.WEAK;
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.ownership.RegisteredAfterFarCheck;
 import com.jitrace.app.consumer.ownership.RegisteredFarAway;
 import com.jitrace.app.consumer.ownership.RegisteredUnreleased;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -35,20 +36,25 @@ class FarRegistrations implements Subscriber {
 
     @Override
     public Set<String> types() {
-        return Set.of(RegisteredFarAway.TYPE, RegisteredUnreleased.TYPE);
+        return Set.of(RegisteredFarAway.TYPE, RegisteredUnreleased.TYPE, RegisteredAfterFarCheck.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        AlertFinding finding = event.type().equals(RegisteredUnreleased.TYPE)
-                ? finding(event.as(RegisteredUnreleased.class))
-                : finding(event.as(RegisteredFarAway.class));
+        AlertFinding finding = switch (event.type()) {
+            case RegisteredUnreleased.TYPE -> finding(event.as(RegisteredUnreleased.class));
+            case RegisteredAfterFarCheck.TYPE ->
+                finding(
+                        AlertKind.FAR_CHECK_REGISTRATION,
+                        event.as(RegisteredAfterFarCheck.class).check());
+            default -> finding(AlertKind.FAR_REGISTRATION, event.as(RegisteredFarAway.class));
+        };
         databases.of(organisation, session -> raising.raise(session, finding));
         return Result.DONE;
     }
 
     /** A traveller may have bought the item where it was recorded and named their home, so distance alone is not a strong sign. */
-    private static AlertFinding finding(RegisteredFarAway far) {
+    private static AlertFinding finding(AlertKind kind, RegisteredFarAway far) {
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         if (far.missing()) {
             reasons.add(new AlertFinding.Reason("registered-missing", ""));
@@ -58,7 +64,7 @@ class FarRegistrations implements Subscriber {
             reasons.add(new AlertFinding.Reason("registered-kilometres", far.kilometres()));
         }
         return new AlertFinding(
-                AlertKind.FAR_REGISTRATION,
+                kind,
                 far.key(),
                 far.missing() ? Strength.STRONG : Strength.MEDIUM,
                 far.partner(),

@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
@@ -79,7 +79,7 @@ class ForeignReturns implements Subscriber {
         int returns = (int) all.stream().map(ReturnedItems::leaf).distinct().count();
         List<String> places = all.stream()
                 .map(ReturnedItems::place)
-                .filter(Regions::known)
+                .filter(Areas::known)
                 .distinct()
                 .toList();
         return new AlertFinding(

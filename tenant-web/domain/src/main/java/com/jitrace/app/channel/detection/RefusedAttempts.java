@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.custody.AttemptRefused;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.unit.UnitLabels;
@@ -101,7 +101,7 @@ class RefusedAttempts implements Subscriber {
             ItemState state = run.state();
             if (!state.custodian().equals(party) && !state.addressee().equals(party)) {
                 String holder = state.addressee().isEmpty() ? state.custodian() : state.addressee();
-                String place = Regions.known(attempt.place()) ? attempt.place() : "";
+                String place = Areas.known(attempt.place()) ? attempt.place() : "";
                 Sql.of(
                                 "INSERT INTO refused_attempt (party, ref, first_index, last_index, act, place, holder, attempted_at) VALUES (?)"
                                         + " ON DUPLICATE KEY UPDATE place = IF(place = '', ?, place)",

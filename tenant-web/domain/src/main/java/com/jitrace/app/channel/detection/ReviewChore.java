@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
@@ -10,7 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Looks for late shipments and faded alerts of a brand that has goods overdue or open alerts. */
+/** Looks for late shipments and faded alerts of a brand that has goods overdue or lost, or open alerts. */
 @ApplicationScoped
 class ReviewChore implements Chore {
     private static final Duration EACH_WHILE_IN_USE = Duration.ofMinutes(1);
@@ -30,7 +31,8 @@ class ReviewChore implements Chore {
     @Override
     public Schedule schedule(OrganisationId organisation) {
         Sql firstCause = Sql.of(
-                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
+                GoodsMarks.lostItems(),
                 NEVER);
         return (session, look) -> Math.max(
                 firstCause.number(session),

@@ -4,28 +4,30 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
-import com.jitrace.app.consumer.scananalysis.LotSightings;
+import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
-/** Raises alerts about groups of unsold goods that consumers check: a partner's lot, or the codes of a batch. */
+/** Raises alerts about groups of goods that consumers check: a partner's lots or sales, a loss, or the codes of a batch. */
 @ApplicationScoped
 class SightedGoods implements Subscriber {
     /** Printers and lines scan a few codes for a test. */
     private static final int UNRELEASED_FROM_ITEMS = 3;
 
     private static final int SPREAD_FROM_REGIONS = 2;
-    private static final int STRONG_FROM_ITEMS = 20;
 
     private final Databases databases;
     private final RaisingAlerts raising;
@@ -43,66 +45,74 @@ class SightedGoods implements Subscriber {
 
     @Override
     public Set<String> types() {
-        return Set.of(GoodsSighted.TYPE);
+        return Set.of(GoodsSighted.TYPE, GoodsSighted.OF_SOLD_TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         GoodsSighted sighted = event.as(GoodsSighted.class);
-        databases.of(
-                organisation,
-                session ->
-                        finding(new SightingGroup(session, sighted)).map(finding -> raising.raise(session, finding)));
-        return Result.DONE;
+        return databases.of(organisation, session -> {
+            findings(session, sighted, event.happenedAt())
+                    .filter(finding -> finding.extent().items() > 0)
+                    .forEach(finding -> raising.raise(session, finding));
+            return Result.DONE;
+        });
     }
 
-    private static Optional<AlertFinding> finding(SightingGroup group) {
-        AlertFinding.Extent extent = group.extent();
-        if (extent.items() == 0) {
-            return Optional.empty();
-        }
-        Strength bySize = extent.items() >= STRONG_FROM_ITEMS ? Strength.STRONG : Strength.MEDIUM;
-        return switch (group.concern()) {
-            case NONE -> Optional.empty();
-            case OUTSIDE -> diversion(group);
+    private static Stream<AlertFinding> findings(Session session, GoodsSighted sighted, long now) {
+        Concern concern = Concern.valueOf(sighted.concern());
+        Sightings.PartnerLot lot = Sightings.PartnerLot.of(sighted);
+        Sightings ofLot = new Sightings(session, lot.condition()).with(concern);
+        Sightings ofBatch = new Sightings(session, Sql.of("ref = ?", sighted.batch())).with(concern);
+        return switch (concern) {
+            case NONE -> Stream.empty();
+            case OUTSIDE -> new Diversions(session, Thresholds.of(session), now).afterCheckOf(lot).stream();
+            case SOLD -> new Diversions(session, Thresholds.of(session), now).ofSales(sighted.holder()).stream();
+            case LOST -> new LossFindings(session).checked().stream();
             case MISSING ->
-                Optional.of(group.finding(AlertKind.MISSING_GOODS_CHECKED, Strength.STRONG, extent, List.of()));
-            case ENDED_PARTNER -> Optional.of(group.finding(AlertKind.ENDED_PARTNER, bySize, extent, List.of()));
-            case CANCELLED ->
-                Optional.of(group.finding(
-                        AlertKind.CANCELLED_GOODS_CHECKED,
-                        extent.items() == 1 ? Strength.WEAK : bySize,
-                        extent,
+                Stream.of(SightingFindings.ofLot(
+                        AlertKind.MISSING_GOODS_CHECKED,
+                        lot,
+                        Strength.STRONG,
+                        SightingFindings.extent(ofLot),
                         List.of()));
+            case ENDED_PARTNER -> Stream.of(ofEndedPartner(lot, ofLot));
+            case CANCELLED ->
+                Stream.of(SightingFindings.extent(ofBatch))
+                        .map(extent ->
+                                ofBatch(AlertKind.CANCELLED_GOODS_CHECKED, sighted, extent, extent.items() == 1));
             case NOT_RELEASED ->
-                Optional.of(group.finding(
+                Stream.of(SightingFindings.extent(ofBatch))
+                        .filter(extent -> extent.items() >= UNRELEASED_FROM_ITEMS)
+                        .map(extent -> ofBatch(
                                 AlertKind.UNRELEASED_GOODS_CHECKED,
-                                extent.places().size() >= SPREAD_FROM_REGIONS ? bySize : Strength.WEAK,
+                                sighted,
                                 extent,
-                                List.of()))
-                        .filter(finding -> extent.items() >= UNRELEASED_FROM_ITEMS);
+                                extent.places().size() < SPREAD_FROM_REGIONS));
         };
     }
 
-    private static Optional<AlertFinding> diversion(SightingGroup group) {
-        Thresholds thresholds = Thresholds.of(group.session());
-        LotSightings lot = group.lot();
-        boolean named = lot.isDiverted(thresholds);
-        if (!named && !lot.seemsDiverted(thresholds)) {
-            return Optional.empty();
-        }
-        List<AlertFinding.Reason> reasons = new ArrayList<>();
-        reasons.add(
-                named
-                        ? new AlertFinding.Reason("share-outside", 100L * lot.namedOutside() / lot.named())
-                        : new AlertFinding.Reason(
-                                "guessed-share-outside", 100L * lot.guessedOutside() / lot.guessed()));
-        if (named && lot.guessedOutside() > 0) {
-            reasons.add(new AlertFinding.Reason("guessed-too", lot.guessedOutside()));
-        }
-        group.origin().ifPresent(region -> reasons.add(new AlertFinding.Reason("last-recorded", region)));
-        Strength strength =
-                !named ? Strength.WEAK : lot.namedOutside() >= STRONG_FROM_ITEMS ? Strength.STRONG : Strength.MEDIUM;
-        return Optional.of(group.finding(AlertKind.DIVERSION, strength, group.extent(!named), reasons));
+    /** A silent partner has probably sold the goods long ago. */
+    private static AlertFinding ofEndedPartner(Sightings.PartnerLot lot, Sightings sightings) {
+        AlertFinding.Extent extent = SightingFindings.extent(sightings);
+        boolean silent = Arrivals.silentPartners(sightings.session()).contains(lot.holder());
+        return SightingFindings.ofLot(
+                AlertKind.ENDED_PARTNER,
+                lot,
+                silent ? Strength.WEAK : SightingFindings.bySize(extent.items()),
+                extent,
+                silent ? List.of(new AlertFinding.Reason("silent-partner", "")) : List.of());
+    }
+
+    private static AlertFinding ofBatch(
+            AlertKind kind, GoodsSighted sighted, AlertFinding.Extent extent, boolean weak) {
+        return new AlertFinding(
+                kind,
+                sighted.batch(),
+                weak ? Strength.WEAK : SightingFindings.bySize(extent.items()),
+                "",
+                new AlertFinding.Goods(sighted.product(), "", sighted.batch(), -1),
+                extent,
+                List.of());
     }
 }

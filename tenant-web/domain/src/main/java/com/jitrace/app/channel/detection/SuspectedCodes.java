@@ -14,7 +14,6 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,6 +32,9 @@ class SuspectedCodes implements Subscriber {
     private static final int MEDIUM_FROM_CHECKS = 20;
 
     private static final int MEDIUM_FROM_REGIONS = 4;
+
+    /** A keen owner makes many checks too, but seldom two on one day. */
+    private static final int MEDIUM_FROM_FURTHER_CHECKS = 4;
 
     private final Databases databases;
     private final ReadModel model;
@@ -76,28 +78,26 @@ class SuspectedCodes implements Subscriber {
         boolean sold =
                 state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
         int checks = sold ? history.sinceSale().checks() : history.checks();
-        List<String> places = Sql.of(
-                        "SELECT region FROM item_check WHERE ref = ? AND item_index = ? AND region <> '' GROUP BY region"
-                                + " ORDER BY SUM(checks) DESC, region",
-                        ref,
-                        index)
-                .texts(session);
+        Histories histories = new Histories(session);
         return Optional.of(new AlertFinding(
                 sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
                 // after a mark the score restarts, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
-                strength(history.score(), checks, places),
+                strength(history, checks, histories.furtherChecksOfDays(ref, index)),
                 names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
                 new AlertFinding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
-                new AlertFinding.Extent(1, checks, places),
+                new AlertFinding.Extent(1, checks, histories.places(ref, index)),
                 reasons(history.score())));
     }
 
-    private static Strength strength(Score score, int checks, List<String> places) {
-        if (score.level() != Level.ALERT) {
+    private static Strength strength(History history, int checks, long furtherChecks) {
+        if (history.score().level() != Level.ALERT) {
             return Strength.STRONG;
         }
-        return checks >= MEDIUM_FROM_CHECKS || places.size() >= MEDIUM_FROM_REGIONS ? Strength.MEDIUM : Strength.WEAK;
+        return (checks >= MEDIUM_FROM_CHECKS && furtherChecks >= MEDIUM_FROM_FURTHER_CHECKS)
+                        || history.regions().size() >= MEDIUM_FROM_REGIONS
+                ? Strength.MEDIUM
+                : Strength.WEAK;
     }
 
     private static List<AlertFinding.Reason> reasons(Score score) {

@@ -1,10 +1,12 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.LotSightings;
 import com.jitrace.app.consumer.scananalysis.ScoreReplay;
+import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -41,14 +43,12 @@ public record ThresholdDryRun(
         long items = Sql.of(
                         "SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
                 .number(session);
-        long lots = Sql.of(
-                        "SELECT " + LotSightings.COLUMNS + " FROM item_sighting WHERE epoch_day >= ?"
-                                + " GROUP BY holder, product_id, lot, IF(lot = '', ref, '') HAVING MAX(concern = 'OUTSIDE')",
-                        today - DAYS)
-                .list(session, LotSightings::read)
-                .stream()
-                .filter(lot -> lot.isDiverted(thresholds) || lot.seemsDiverted(thresholds))
-                .count();
+        Diversions diversions =
+                new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
+        long lots = new Sightings(session, Sql.of("epoch_day >= ?", today - DAYS))
+                .with(Concern.OUTSIDE).lots().stream()
+                        .filter(lot -> diversions.ofLot(lot).isPresent())
+                        .count();
         return new ThresholdDryRun(
                 items,
                 peaks.from(Level.NONE),

@@ -2,8 +2,11 @@ package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.DeliveriesConfirmed;
 import com.jitrace.app.goods.delivery.DeliveryReportChanged;
 import com.jitrace.app.goods.delivery.DeliveryReportReceived;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -13,8 +16,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,10 @@ import org.hibernate.Session;
 public class WatchingShipments implements Subscriber {
     private static final int STRONG_FROM_MISSING_ITEMS = 100;
     private static final Duration MEDIUM_WHEN_LATE_BY = Duration.ofDays(7);
+
+    /** Product and batch are "" if there are several. */
+    private record LateGoods(
+            String addressee, long decidedAt, String productId, String ref, long since, long due, int items) {}
 
     private final Databases databases;
     private final RaisingAlerts raising;
@@ -45,23 +50,21 @@ public class WatchingShipments implements Subscriber {
 
     @Override
     public Set<String> types() {
-        return Set.of(DeliveryReportReceived.TYPE, DeliveryReportChanged.TYPE);
+        return Set.of(DeliveryReportReceived.TYPE, DeliveryReportChanged.TYPE, DeliveriesConfirmed.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        databases.of(organisation, session -> {
-            raising.replace(session, AlertKind.NOT_ARRIVED, missing(session));
-            return true;
-        });
+        review(organisation);
         return Result.DONE;
     }
 
-    /** Does what no event brings about, because only time has passed. */
+    /** Call it regularly too, because no event says that time has passed. */
     public void review(OrganisationId brand) {
         databases.of(brand, session -> {
             raising.replace(session, AlertKind.NOT_ARRIVED, missing(session));
             raising.replace(session, AlertKind.LATE_SHIPMENT, late(session));
+            raising.replace(session, AlertKind.LOST_GOODS_RECORDED, new LossFindings(session).recorded());
             raising.endFaded(session);
             return true;
         });
@@ -75,45 +78,39 @@ public class WatchingShipments implements Subscriber {
                                 + " GROUP BY d.receiver, d.ref, b.product_id")
                 .list(
                         session,
-                        row -> shipment(
+                        row -> new AlertFinding(
                                 AlertKind.NOT_ARRIVED,
-                                row,
+                                // the time tells a later report from one that was decided
+                                String.join(" ", row.getString(1), row.getString(2), row.getString(4)),
                                 row.getInt(5) >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
-                                new AlertFinding.Reason("missing-parts", row.getInt(6))));
+                                row.getString(1),
+                                new AlertFinding.Goods(row.getString(3), "", row.getString(2), -1),
+                                new AlertFinding.Extent(row.getInt(5), 1, List.of()),
+                                List.of(new AlertFinding.Reason("missing-parts", row.getInt(6)))));
     }
 
-    /** Goods that are reported missing have their own alert. */
+    /** One finding for each partner, about what fell due since a person last decided one. Goods that are reported missing have their own alert. */
     private List<AlertFinding> late(Session session) {
         long now = clock.millis();
-        return Sql.of(
-                        "SELECT h.addressee, h.ref, h.product_id, MIN(h.since), SUM(h.items), MIN(h.due) FROM rm_holding h"
-                                + " JOIN partner p ON p.party_id = h.addressee WHERE h.due BETWEEN 1 AND ? AND h.product_id <> ''"
-                                + " AND NOT EXISTS (SELECT 1 FROM delivery_report d WHERE d.ref = h.ref AND d.receiver = h.addressee"
-                                + " AND d.ended = '' AND d.kind = 'MISSING') GROUP BY h.addressee, h.ref, h.product_id",
-                        now)
-                .list(
-                        session,
-                        row -> shipment(
-                                AlertKind.LATE_SHIPMENT,
-                                row,
-                                now - row.getLong(6) >= MEDIUM_WHEN_LATE_BY.toMillis()
-                                        ? Strength.MEDIUM
-                                        : Strength.WEAK,
-                                new AlertFinding.Reason(
-                                        "days-under-way",
-                                        Duration.ofMillis(now - row.getLong(4)).toDays())));
-    }
-
-    /** @param row receiver, batch, product, the time since when, items; the time tells a later shipment from one that was decided */
-    private static AlertFinding shipment(AlertKind kind, ResultSet row, Strength strength, AlertFinding.Reason reason)
-            throws SQLException {
-        return new AlertFinding(
-                kind,
-                String.join(" ", row.getString(1), row.getString(2), row.getString(4)),
-                strength,
-                row.getString(1),
-                new AlertFinding.Goods(row.getString(3), "", row.getString(2), -1),
-                new AlertFinding.Extent(row.getInt(5), 1, List.of()),
-                List.of(reason));
+        return Sql.of("""
+                SELECT h.addressee, COALESCE(MAX(a.decided_at), 0) AS decided_at, IF(MIN(h.product_id) = MAX(h.product_id), MIN(h.product_id), '') AS product_id,
+                  IF(MIN(h.ref) = MAX(h.ref), MIN(h.ref), '') AS ref, MIN(h.since) AS since, MIN(h.due) AS due, SUM(h.items) AS items
+                FROM rm_holding h JOIN partner p ON p.party_id = h.addressee LEFT JOIN (?) a ON a.partner = h.addressee
+                WHERE ? AND h.product_id <> '' AND h.due > COALESCE(a.decided_at, 0) AND NOT EXISTS (SELECT 1 FROM delivery_report d
+                  WHERE d.ref = h.ref AND d.receiver = h.addressee AND d.ended = '' AND d.kind = 'MISSING')
+                GROUP BY h.addressee""", Alerts.lastDecisions(AlertKind.LATE_SHIPMENT), new Arrivals("h", now).isLate())
+                .list(session, LateGoods.class)
+                .stream()
+                .map(late -> new AlertFinding(
+                        AlertKind.LATE_SHIPMENT,
+                        late.addressee() + " " + late.decidedAt(),
+                        now - late.due() >= MEDIUM_WHEN_LATE_BY.toMillis() ? Strength.MEDIUM : Strength.WEAK,
+                        late.addressee(),
+                        new AlertFinding.Goods(late.productId(), "", late.ref(), -1),
+                        new AlertFinding.Extent(late.items(), 1, List.of()),
+                        List.of(new AlertFinding.Reason(
+                                "days-under-way",
+                                Duration.ofMillis(now - late.since()).toDays()))))
+                .toList();
     }
 }

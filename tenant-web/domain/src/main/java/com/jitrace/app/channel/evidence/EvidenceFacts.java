@@ -11,6 +11,12 @@ import java.util.List;
  *
  * @param seen the items whose proofs are attached
  * @param territory in words, or ""
+ * @param validators how many keep the chain now
  */
 record EvidenceFacts(
-        CaseItems items, List<DayChecks> checks, List<ItemNumbers> seen, List<ReportFile> reports, String territory) {}
+        CaseItems items,
+        List<DayChecks> checks,
+        List<ItemNumbers> seen,
+        List<ReportFile> reports,
+        String territory,
+        int validators) {}

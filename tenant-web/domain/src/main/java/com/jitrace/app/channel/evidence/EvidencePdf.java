@@ -187,7 +187,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
     private void worth(Paper paper) {
         paper.heading(text.say("evidence.worth"));
         Stream.of("proved", "counted", "said").forEach(part -> {
-            fact(paper, "evidence." + part, text.say("evidence." + part + "-how"));
+            fact(paper, "evidence." + part, text.say("evidence." + part + "-how", facts.validators()));
             paper.gap();
         });
     }

@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.pdf.Paper;
 import com.jitrace.app.pdf.Photo;
 import com.jitrace.app.pdf.TooSlow;
+import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
@@ -40,9 +41,17 @@ public class MakingEvidence {
     private final CurrentUser user;
     private final SecurityLog log;
     private final Clock clock;
+    private final PublicChainFacts chain;
 
     @Inject
-    MakingEvidence(ReadingCases cases, ItemProofs proofs, CurrentUser user, SecurityLog log, Clock clock) {
+    MakingEvidence(
+            ReadingCases cases,
+            ItemProofs proofs,
+            CurrentUser user,
+            SecurityLog log,
+            Clock clock,
+            PublicChainFacts chain) {
+        this.chain = chain;
         this.cases = cases;
         this.proofs = proofs;
         this.user = user;
@@ -67,6 +76,7 @@ public class MakingEvidence {
     private byte[] draw(CaseFile file, EvidenceChoice choice) {
         long id = file.alert().id();
         Texts text = Texts.in(choice.language());
+        int validators = chain.network().validators().size();
         EvidenceFacts facts = cases.of(
                         id,
                         all -> new EvidenceFacts(
@@ -74,7 +84,8 @@ public class MakingEvidence {
                                 all.checks(),
                                 all.seenItems(PROOFS_MAX),
                                 reports(all, choice),
-                                all.territory(text)))
+                                all.territory(text),
+                                validators))
                 .orElseThrow();
         List<Photo> photos = file.photos().stream()
                 .filter(entry -> choice.photos().contains(entry.subject()))

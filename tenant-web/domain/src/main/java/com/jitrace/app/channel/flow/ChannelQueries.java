@@ -59,7 +59,7 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
         Map<String, OutsideItems> outside = outside("holder");
         Map<String, Long> placed = Sql.of(
                         "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
-                                + " WHERE holder IN (?) AND place <> '' AND ? GROUP BY holder",
+                                + " WHERE holder IN (?) AND place <> '' AND concern <> 'SOLD' AND ? GROUP BY holder",
                         outside.keySet(),
                         ofPeriodAndProduct())
                 .sums(session);
@@ -97,7 +97,7 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                         ofFilter())
                 : Sql.of(
                         "SELECT " + key + ", COUNT(*), SUM(1 - guessed), SUM(guessed) FROM " + OF_PARTNERS
-                                + " WHERE place <> '' AND ? GROUP BY 1",
+                                + " WHERE place <> '' AND concern <> 'SOLD' AND ? GROUP BY 1",
                         ofFilter());
         return byKey(query, row -> new CheckCounts(row.getLong(2), row.getLong(3), row.getLong(4)));
     }

@@ -92,7 +92,7 @@ record StoredQuestions(Session session) {
                                 new ItemNumbers(row.getString(1), row.getInt(2), row.getInt(3)),
                                 row.getString(4),
                                 row.getString(5),
-                                new ItemLine.Shipment(row.getLong(6), ""),
+                                new ItemLine.Shipment(row.getLong(6), "", "", ""),
                                 CheckPlace.read(row.getString(7)),
                                 ""));
     }

@@ -1,7 +1,10 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.sync.document.Commitments;
@@ -114,16 +117,27 @@ public class ClaimingItems {
         Optional<RegisteredFarAway> contradiction =
                 buyersWord.flatMap(said -> RegisteredFarAway.of(item.checked(), item.sequence(), said.region()));
         contradiction.ifPresent(far -> events.publish(session, far));
-        // a brand that names no markets may have sent the item anywhere, so distance alone only alerts it
         if (contradiction
                 .filter(far ->
-                        far.missing() || !item.checked().way().territory().isEmpty())
-                .isEmpty()) {
-            return rights.againstHiddenCode();
+                        far.missing() || isPlaceKnown(session, item.checked().way()))
+                .isPresent()) {
+            rights.noteCodeKnown();
+            return Optional.of(OwnerRefusal.CONTRADICTS_RECORD);
         }
-        rights.noteCodeKnown();
+        Optional<OwnerRefusal> refusal = rights.againstHiddenCode();
+        if (refusal.isEmpty() && contradiction.isEmpty()) {
+            RegisteredAfterFarCheck.of(
+                            item,
+                            new Histories(session)
+                                    .of(item.issued().ref(), item.issued().index(), item.now()))
+                    .ifPresent(registered -> events.publish(session, registered));
+        }
+        return refusal;
+    }
 
-        return Optional.of(OwnerRefusal.CONTRADICTS_RECORD);
+    /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
+    private static boolean isPlaceKnown(Session session, ItemWay way) {
+        return !way.territory().isEmpty() && !Arrivals.silentPartners(session).contains(way.holder());
     }
 
     /** Alerts the brand if this is the hidden code of an item that it has not released. */

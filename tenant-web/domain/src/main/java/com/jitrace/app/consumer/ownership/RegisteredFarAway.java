@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.event.DomainEvent;
 import java.util.Optional;
 
 /**
- * A buyer tried to register an unsold item that should not have reached them: it is reported missing, or recorded far away in another country.
+ * A buyer tried to register an unsold item that should not have reached them: it is reported missing or lost, or recorded far away in another country.
  *
  * @param sequence the owner sequence before the registration
  * @param partner the party that has the item according to the record; "" if that is the brand
@@ -35,7 +35,7 @@ public record RegisteredFarAway(
         double kilometres =
                 ImplausibleTravel.kilometres(way.lastRegion(), place).orElse(0.0);
         boolean far = !way.covers(place) && !way.isInCountryOf(place) && kilometres > ImplausibleTravel.REGIONS_KM;
-        if (!far && !way.missing()) {
+        if (!far && !way.isGone()) {
             return Optional.empty();
         }
         return Optional.of(new RegisteredFarAway(
@@ -48,7 +48,7 @@ public record RegisteredFarAway(
                 place,
                 way.lastRegion(),
                 Math.round(kilometres),
-                way.missing()));
+                way.isGone()));
     }
 
     @Override

@@ -92,6 +92,11 @@ public class ProblemReport {
         this.productId = item.productId();
     }
 
+    /** Names the product of an item without a valid code, in the database of its brand. */
+    void concernProduct(String id) {
+        this.productId = id;
+    }
+
     /** The item's batch, or "" when the item is not known. */
     public String ref() {
         return ref;
@@ -102,7 +107,7 @@ public class ProblemReport {
         return itemIndex;
     }
 
-    /** The item's product, or "". */
+    /** The item's product; "" for the operators' reports. */
     public String productId() {
         return productId;
     }

@@ -17,6 +17,10 @@ public enum ReportKind {
     UNAUTHORISED_SELLER,
     /** The product itself is faulty. */
     FAULTY,
+    /** The code was removed, or the item never had one. */
+    CODE_MISSING,
+    /** The link on the label leads to a domain that is not the service's or the brand's. */
+    FOREIGN_LINK,
     OTHER;
 
     public static Optional<ReportKind> named(String name) {

@@ -1,13 +1,9 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +16,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.hibernate.Session;
 
-/** Lets a consumer report a problem without an account. Reports about codes that no brand issued, or whose brand has left, go to the operators. */
+/** Lets a consumer report a problem without an account. */
 @ApplicationScoped
 public class Reporting {
     public static final int PHOTOS_MAX = 3;
@@ -60,21 +56,14 @@ public class Reporting {
     }
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
-    private final CodeLookup codeLookup;
+    private final ReportReaders readers;
     private final Events events;
     private final RandomGenerator random;
 
     @Inject
-    Reporting(
-            UnitOfWork unitOfWork,
-            Organisations organisations,
-            CodeLookup codeLookup,
-            Events events,
-            RandomGenerator random) {
+    Reporting(UnitOfWork unitOfWork, ReportReaders readers, Events events, RandomGenerator random) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
-        this.codeLookup = codeLookup;
+        this.readers = readers;
         this.events = events;
         this.random = random;
     }
@@ -90,8 +79,8 @@ public class Reporting {
         if (uploads.size() > PHOTOS_MAX) {
             faults.add("report.photos-many");
         }
-        Optional<IssuedItem> item = item(subject).filter(issued -> !organisations.hasEnded(issued.brand()));
-        Optional<OrganisationId> reader = item.map(IssuedItem::brand).or(this::operators);
+        Optional<ReportReaders.Brand> brand = readers.presentBrand(subject);
+        Optional<OrganisationId> reader = brand.map(ReportReaders.Brand::id).or(readers::operators);
         if (reader.isEmpty()) {
             faults.add("report.nobody");
         }
@@ -108,11 +97,32 @@ public class Reporting {
         String token = secret();
         ProblemReport report = new ProblemReport(
                 new ProblemReport.Names(secret(), hash(token), reference()), subject, words, unitOfWork.now());
-        item.ifPresent(report::concern);
+        brand.ifPresent(
+                known -> known.item().ifPresentOrElse(report::concern, () -> report.concernProduct(known.productId())));
         return unitOfWork
                 .inDatabaseOf(reader.orElseThrow(), session -> keep(session, report, photos, answered))
                 .<Outcome>map(code -> new NotReported(List.of(code)))
                 .orElseGet(() -> new Reported(report.reference(), token));
+    }
+
+    /** Reports that a label links to this foreign host, unless such a report is open. Returns whether the brand has one now. */
+    public boolean reportLink(ProblemReport.Subject subject, String host, Answered answered) {
+        Sql same = Sql.of(
+                "r.kind = ? AND r.serial = ? AND r.details = ? AND r.status <> 'CLOSED'",
+                ReportKind.FOREIGN_LINK.name(),
+                subject.serial(),
+                host);
+        return readers.presentBrand(subject)
+                .filter(brand -> !unitOfWork
+                                .inDatabaseOf(brand.id(), session -> new StoredReports(session).list(same, 0, 1))
+                                .isEmpty()
+                        || report(
+                                        subject,
+                                        new ReportWords(ReportKind.FOREIGN_LINK, host, "", "", ""),
+                                        List.of(),
+                                        answered)
+                                instanceof Reported)
+                .isPresent();
     }
 
     /** Returns the key of a text when a limit is reached. */
@@ -194,22 +204,11 @@ public class Reporting {
 
     /** The organisation that has the report with this token, if any has. */
     private Optional<OrganisationId> keeper(ProblemReport.Subject subject, String token) {
-        return item(subject)
-                .map(IssuedItem::brand)
+        return readers.brand(subject)
+                .map(ReportReaders.Brand::id)
                 .filter(brand -> unitOfWork.inDatabaseOf(
                         brand, session -> found(session, token).isPresent()))
-                .or(this::operators);
-    }
-
-    private Optional<IssuedItem> item(ProblemReport.Subject subject) {
-        return Code.read(subject.serial()).flatMap(codeLookup::locate);
-    }
-
-    private Optional<OrganisationId> operators() {
-        return organisations.all().stream()
-                .filter(one -> one.kind() == Organisation.Kind.OPERATOR)
-                .map(Organisation::id)
-                .findFirst();
+                .or(readers::operators);
     }
 
     private String secret() {

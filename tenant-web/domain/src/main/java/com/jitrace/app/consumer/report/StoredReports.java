@@ -37,9 +37,14 @@ public record StoredReports(Session session) {
     }
 
     long newAboutTheSameCode(ProblemReport report) {
-        Sql same = report.ref().isEmpty()
+        // a GTIN is public, so all of a product's reports without an item count as those of one code
+        Sql same = report.productId().isEmpty()
                 ? Sql.of("serial = ?", report.subject().serial())
-                : Sql.of("ref = ? AND item_index = ?", report.ref(), report.itemIndex());
+                : Sql.of(
+                        "ref = ? AND item_index = ? AND product_id = ?",
+                        report.ref(),
+                        report.itemIndex(),
+                        report.productId());
         return Sql.of("SELECT COUNT(*) FROM problem_report WHERE status = 'NEW' AND ?", same)
                 .number(session);
     }

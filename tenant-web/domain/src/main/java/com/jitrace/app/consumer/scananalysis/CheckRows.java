@@ -106,7 +106,7 @@ final class CheckRows {
                 more + ", guessed = guessed + VALUES(guessed)");
         write(
                 sightings,
-                "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day)",
+                "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad)",
                 "ref = ref");
     }
 
@@ -118,7 +118,9 @@ final class CheckRows {
     private Optional<GoodsSighted> sight(Check check, Place place) {
         CheckedItem item = check.item();
         Concern concern = item.concern(place.region());
-        if (concern == Concern.NONE && place.region().isEmpty()) {
+        boolean abroad = item.way().isAbroad(place.region());
+        boolean fits = concern == Concern.NONE || (concern == Concern.SOLD && !abroad);
+        if (fits && place.region().isEmpty()) {
             return Optional.empty();
         }
         String holder = item.way().holder();
@@ -132,8 +134,9 @@ final class CheckRows {
                 item.productId(),
                 item.lot(),
                 item.way().lastRegion(),
-                check.epochDay()));
-        return concern == Concern.NONE
+                check.epochDay(),
+                abroad));
+        return fits
                 ? Optional.empty()
                 : Optional.of(new GoodsSighted(
                         concern.name(),

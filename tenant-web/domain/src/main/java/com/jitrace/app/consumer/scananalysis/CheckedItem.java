@@ -27,14 +27,19 @@ public record CheckedItem(
         return stage.equals(ItemState.ISSUED);
     }
 
-    /** Sold items and built-in parts travel with their owners, so their places say nothing about a channel. */
+    /** Built-in parts and the brand's own sales travel with their owners, so their places say nothing about a channel. */
     boolean isInChannel() {
-        return !stage.equals(ItemState.SOLD) && !stage.equals(ItemState.CONSUMED) && !stage.isEmpty();
+        boolean withOwner = stage.equals(ItemState.CONSUMED) || (stage.equals(ItemState.SOLD) && !way.withPartner());
+        return way.mark().isLoss() || (!withOwner && !stage.isEmpty());
     }
 
-    /** @param place ISO 3166-2, or "" */
-    Concern concern(String place) {
-        if (isUnreleased()) {
+    /** @param place a region or country, or "" */
+    public Concern concern(String place) {
+        if (way.mark().isLoss()) {
+            return Concern.LOST;
+        } else if (stage.equals(ItemState.SOLD)) {
+            return Concern.SOLD;
+        } else if (isUnreleased()) {
             return Concern.NOT_RELEASED;
         } else if (stage.equals(ItemState.CANCELLED) || stage.equals(ItemState.DESTROYED)) {
             return Concern.CANCELLED;

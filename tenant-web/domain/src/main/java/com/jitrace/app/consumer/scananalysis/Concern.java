@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
-/** What does not fit about a check of an unsold item. */
+/** What does not fit about a check of an item. */
 public enum Concern {
     NONE,
     /** The place is neither where the item was last recorded nor in the territory of the partner that has it. */
@@ -11,5 +11,9 @@ public enum Concern {
     /** The code is cancelled, or the item was destroyed or written off. */
     CANCELLED,
     /** The item is with a partner whose authorisations have all ended. */
-    ENDED_PARTNER
+    ENDED_PARTNER,
+    /** The brand has marked the item as lost or stolen. */
+    LOST,
+    /** A partner sold the item. That fits anywhere, unless most of its sales turn up abroad. */
+    SOLD
 }

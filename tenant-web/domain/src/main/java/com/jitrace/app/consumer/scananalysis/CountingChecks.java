@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -74,7 +74,7 @@ public class CountingChecks implements BackgroundWorker {
     }
 
     private static String known(String region) {
-        return Regions.known(region) ? region : "";
+        return Areas.known(region) ? Areas.fromChain(region) : "";
     }
 
     private long today() {

@@ -3,11 +3,11 @@ package com.jitrace.app.consumer.scananalysis;
 import com.jitrace.app.organisation.event.DomainEvent;
 
 /**
- * An unsold item was checked, and something about it does not fit.
+ * An item was checked, and something about it does not fit.
  *
  * @param concern the name of a {@link Concern}
  * @param holder the party that has the item according to the record
- * @param place ISO 3166-2, or ""
+ * @param place a region or country, or ""
  * @param guessed whether the place comes from the address
  */
 public record GoodsSighted(
@@ -22,9 +22,12 @@ public record GoodsSighted(
         implements DomainEvent {
     public static final String TYPE = "check.goods-sighted";
 
+    /** Programs that read {@link #TYPE} expect unsold goods. */
+    public static final String OF_SOLD_TYPE = "private.sale-sighted";
+
     @Override
     public String type() {
-        return TYPE;
+        return concern.equals(Concern.SOLD.name()) ? OF_SOLD_TYPE : TYPE;
     }
 
     @Override

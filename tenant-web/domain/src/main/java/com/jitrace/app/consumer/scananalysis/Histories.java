@@ -21,6 +21,7 @@ public record Histories(Session session) {
                             "checks",
                             "regions",
                             "first_month",
+                            "first_day",
                             "sale_leaf",
                             "checks_since_sale",
                             "mark",
@@ -84,7 +85,8 @@ public record Histories(Session session) {
                 item.index(),
                 history.checks(),
                 String.join(" ", history.regions()),
-                history.firstMonth(),
+                History.month(history.firstCheck()),
+                history.firstCheck(),
                 history.sinceSale().saleLeaf(),
                 history.sinceSale().checks(),
                 history.mark().name(),
@@ -131,7 +133,7 @@ public record Histories(Session session) {
         return new History(
                 row.getInt("checks"),
                 words(row.getString("regions")),
-                row.getString("first_month"),
+                row.getString(row.getString("first_day").isEmpty() ? "first_month" : "first_day"),
                 new History.SinceSale(row.getLong("sale_leaf"), row.getInt("checks_since_sale")),
                 score,
                 CodeMark.valueOf(row.getString("mark")),
@@ -140,5 +142,27 @@ public record Histories(Session session) {
 
     private static List<String> words(String text) {
         return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+
+    /** The places of an item's checks, also the guessed ones, the most frequent first. */
+    public List<String> places(String ref, int index) {
+        return Sql.of(
+                        "SELECT place FROM (SELECT region AS place, checks FROM item_check WHERE ref = ? AND item_index = ? UNION ALL"
+                                + " SELECT place, checks FROM item_check_day WHERE ref = ? AND item_index = ? AND guessed) c"
+                                + " WHERE place <> '' AND checks > 0 GROUP BY place ORDER BY SUM(checks) DESC, place",
+                        ref,
+                        index,
+                        ref,
+                        index)
+                .texts(session);
+    }
+
+    /** How many of an item's checks were not the first of their day. One person seldom makes those. */
+    public long furtherChecksOfDays(String ref, int index) {
+        return Sql.of(
+                        "SELECT SUM(checks) - COUNT(DISTINCT epoch_day) FROM item_check_day WHERE ref = ? AND item_index = ? AND checks > 0",
+                        ref,
+                        index)
+                .number(session);
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,13 +8,13 @@ import java.util.stream.Stream;
  * What is known of an item's checks.
  *
  * @param regions those that consumers named, at most 50; guessed places are not among them
- * @param firstMonth of the first check, like 2026-11, or ""
+ * @param firstCheck its day (UTC) like 2026-11-23, only its month if an early version stored it, or ""
  * @param markedAt milliseconds since 1970, or 0
  */
 public record History(
         int checks,
         List<String> regions,
-        String firstMonth,
+        String firstCheck,
         SinceSale sinceSale,
         Score score,
         CodeMark mark,
@@ -28,6 +29,11 @@ public record History(
         regions = List.copyOf(regions);
     }
 
+    /** Like 2026-11, or "". */
+    public static String month(String firstCheck) {
+        return firstCheck.substring(0, Math.min(firstCheck.length(), "2026-11".length()));
+    }
+
     /** The checks since the sale with this log index; 0 for an item that is not sold. */
     public int checksSince(long saleLeaf) {
         boolean same = saleLeaf > 0 && (sinceSale.saleLeaf() == saleLeaf || sinceSale.saleLeaf() < 0);
@@ -36,7 +42,7 @@ public record History(
 
     /** The history with its points faded to this day. */
     History on(long epochDay) {
-        return new History(checks, regions, firstMonth, sinceSale, score.on(epochDay), mark, markedAt);
+        return new History(checks, regions, firstCheck, sinceSale, score.on(epochDay), mark, markedAt);
     }
 
     History plus(Check check, Thresholds thresholds) {
@@ -49,7 +55,7 @@ public record History(
                 known
                         ? regions
                         : Stream.concat(regions.stream(), Stream.of(region)).toList(),
-                firstMonth.isEmpty() ? check.month() : firstMonth,
+                firstCheck.isEmpty() ? LocalDate.ofEpochDay(check.epochDay()).toString() : firstCheck,
                 more == 0 ? sinceSale : new SinceSale(sale, sale == 0 ? 0 : checksSince(sale) + 1),
                 score.on(check.epochDay()).plus(check.addition(), check.item().isUnreleased(), thresholds),
                 mark,
@@ -59,6 +65,6 @@ public record History(
     /** Any mark but COPIED lifts a warning, so the score restarts. */
     History marked(CodeMark newMark, long now) {
         return new History(
-                checks, regions, firstMonth, sinceSale, newMark == CodeMark.COPIED ? score : Score.ZERO, newMark, now);
+                checks, regions, firstCheck, sinceSale, newMark == CodeMark.COPIED ? score : Score.ZERO, newMark, now);
     }
 }

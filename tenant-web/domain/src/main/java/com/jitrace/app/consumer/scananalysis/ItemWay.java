@@ -1,5 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.mark.GoodsMark;
 import java.util.Set;
 
 /**
@@ -18,22 +21,18 @@ public record ItemWay(
         String lastRegion,
         Set<String> territory,
         boolean missing,
-        boolean partnerEnded) {
+        boolean partnerEnded,
+        GoodsMark mark) {
     /** The way of an item about which the record says nothing. */
-    public static final ItemWay UNKNOWN = new ItemWay("", false, "", Set.of(), false, false);
+    public static final ItemWay UNKNOWN = new ItemWay("", false, "", Set.of(), false, false, GoodsMark.NONE);
 
     public ItemWay {
         territory = Set.copyOf(territory);
     }
 
-    /** Whether an ISO 3166-2 region is in the territory. */
+    /** Whether a region or country has a part in the territory. */
     public boolean covers(String region) {
-        return covers(territory, region);
-    }
-
-    /** The same for any regions and countries, or "*". */
-    public static boolean covers(Set<String> places, String region) {
-        return places.contains("*") || places.contains(region) || places.contains(region.substring(0, 2));
+        return Areas.overlap(territory, region);
     }
 
     /** Whether an ISO 3166-2 region is in the country of the last entry, or of a part of the territory. */
@@ -44,6 +43,25 @@ public record ItemWay(
 
     /** Whether the item has left its partner's channel if it is offered in this ISO 3166-2 region. */
     public boolean isOutside(String region) {
-        return withPartner && !territory.isEmpty() && !region.equals(lastRegion) && !covers(region);
+        return withPartner && !territory.isEmpty() && !isAtLastRecord(region) && !covers(region);
+    }
+
+    /** Whether the place is in a country in which the partner has no territory. */
+    boolean isAbroad(String place) {
+        return withPartner
+                && !place.isEmpty()
+                && !territory.isEmpty()
+                && !covers(place)
+                && !covers(Areas.country(place));
+    }
+
+    /** A country is too wide for that: goods that have left it for a partner may have come back. */
+    public boolean isAtLastRecord(String place) {
+        return Regions.known(place) && Regions.known(lastRegion) && Areas.overlap(lastRegion, place);
+    }
+
+    /** Whether a receiver or the brand has said that the item is gone. */
+    public boolean isGone() {
+        return missing || mark.isLoss();
     }
 }

@@ -4,19 +4,22 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * How many items of one partner's lot were checked with a place before their sale, and how many of them outside the partner's territory. One item
+ * How many items of one partner's lot, or of several of its lots, were checked with a place before their sale, and how many of them outside the partner's territory. One item
  * outside says nothing, because goods go by post and people pick wrong cities; a share of a lot does.
  *
- * @param namedAbroad those of {@code namedOutside} that were in another country than their last record
+ * @param namedAbroad those of {@code namedOutside} that were in a country without any of that territory
+ * @param guessedAbroad the same for {@code guessedOutside}
  */
-public record LotSightings(int named, int namedOutside, int namedAbroad, int guessed, int guessedOutside) {
+public record LotSightings(
+        int named, int namedOutside, int namedAbroad, int guessed, int guessedOutside, int guessedAbroad) {
     /** The columns of this record over rows of {@code item_sighting} that are grouped by holder and lot. */
     public static final String COLUMNS = """
             COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)),
             COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)),
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND LEFT(origin, 2) NOT IN ('', LEFT(place, 2)), item_index, NULL)),
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)),
             COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)),
-            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL))""";
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)),
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL))""";
 
     /** Honest goods often reach the next province and seldom another country, so a share at home must be surer. In standard deviations. */
     private static final double MARGIN_AT_HOME = 3;
@@ -28,8 +31,14 @@ public record LotSightings(int named, int namedOutside, int namedAbroad, int gue
 
     private static final int GUESSED_PERCENT_MIN = 50;
 
+    /** A guessed country is mostly right, but VPNs and travellers put some items of each lot abroad. */
+    private static final double MARGIN_GUESSED_ABROAD = 3;
+
+    private static final int GUESSED_ABROAD_ITEMS_FACTOR = 2;
+
     public static LotSightings read(ResultSet row) throws SQLException {
-        return new LotSightings(row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4), row.getInt(5));
+        return new LotSightings(
+                row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4), row.getInt(5), row.getInt(6));
     }
 
     /** Whether the places that consumers named show a diversion. */
@@ -42,7 +51,13 @@ public record LotSightings(int named, int namedOutside, int namedAbroad, int gue
                 && leastPercent(items, named, margin) >= thresholds.divertedPercent();
     }
 
-    /** Whether the guessed places point to one. */
+    /** Whether the guessed countries show one. */
+    public boolean isDivertedAbroad(Thresholds thresholds) {
+        return guessedAbroad >= GUESSED_ABROAD_ITEMS_FACTOR * thresholds.divertedItems()
+                && leastPercent(guessedAbroad, guessed, MARGIN_GUESSED_ABROAD) >= thresholds.divertedPercent();
+    }
+
+    /** Whether the guessed regions point to one. */
     public boolean seemsDiverted(Thresholds thresholds) {
         return guessedOutside >= GUESSED_ITEMS_FACTOR * thresholds.divertedItems()
                 && leastPercent(guessedOutside, guessed, MARGIN_AT_HOME)
@@ -50,7 +65,7 @@ public record LotSightings(int named, int namedOutside, int namedAbroad, int gue
     }
 
     /** The lower end of Wilson's score interval, because a share of few items reaches any threshold by chance. */
-    private static double leastPercent(int some, int all, double margin) {
+    static double leastPercent(int some, int all, double margin) {
         double square = margin * margin;
         double spread = margin * Math.sqrt((double) some * (all - some) / all + square / 4);
         return 100 * (some + square / 2 - spread) / (all + square);

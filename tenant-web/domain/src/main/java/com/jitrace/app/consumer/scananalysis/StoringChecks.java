@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -50,15 +51,16 @@ public class StoringChecks {
 
     private History add(Session session, CheckRows rows, History before, List<Check> checks, Thresholds thresholds) {
         CheckedItem item = checks.getFirst().item();
+        boolean watched = before.mark().isWatched() && item.way().mark() != GoodsMark.TESTER;
         History history = before;
         for (Check check : checks) {
             history = history.plus(check, thresholds);
-            // a code that is copied or shown in public says nothing about where its item is
-            rows.add(check, history.mark().isWatched()).ifPresent(sighted -> events.publish(session, sighted));
+            // a code that is copied, shown in public or on a tester says nothing about where its item is
+            rows.add(check, watched).ifPresent(sighted -> events.publish(session, sighted));
         }
 
         Score score = history.score();
-        if (score.level() != Level.NONE && history.mark().isWatched()) {
+        if (score.level() != Level.NONE && watched) {
             int points = (int) Math.round(score.total());
             events.publish(
                     session,

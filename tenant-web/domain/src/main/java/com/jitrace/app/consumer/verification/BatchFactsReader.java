@@ -1,12 +1,13 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.delivery.MissingGoods;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -18,27 +19,31 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads and caches what the verdicts on many items have in common. */
 @ApplicationScoped
 class BatchFactsReader {
-    private static final QueryCache.Query<BatchFacts> BATCH =
-            new QueryCache.Query<>("product", "rm_product", "rm_batch", "delivery_report");
+    private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(Stream.of(
+                    List.of("product", "rm_product", "rm_batch", "delivery_report", "site"),
+                    GoodsMarks.TABLES,
+                    Alerts.TABLES)
+            .flatMap(List::stream)
+            .toArray(String[]::new));
     private static final QueryCache.Query<LotFacts> LOT = new QueryCache.Query<>("production_lot", "rm_lot");
     private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET = new QueryCache.Query<>("product");
 
     /**
      * @param certifiedSheet the text of the sheet, if its hash is the one on the chain
      * @param issueLeaf log index of the entry that issued the batch
-     * @param anyReportedMissing whether an open report names some of its items as missing
      */
     record BatchFacts(
             Optional<Product> product,
             Optional<ProductData> sheet,
             Optional<String> certifiedSheet,
             Optional<Long> issueLeaf,
-            boolean anyReportedMissing) {}
+            BatchFlags flags) {}
 
     record LotFacts(String label, LotDays days) {}
 
@@ -66,7 +71,7 @@ class BatchFactsReader {
                     product.filter(known -> certified.equals(Optional.of(known.sheetHash())))
                             .map(Product::sheetText),
                     model.batch(session, item.ref()).map(CertifiedBatch::leafIndex),
-                    new MissingGoods(session).anyOf(item.ref()));
+                    BatchFlags.read(session, item.ref(), item.productId()));
         });
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRows;
@@ -67,7 +68,7 @@ public class FindingShops {
                         .filter(auth -> auth.allows("sell", now) && auth.covers(item.productId()))
                         .toList();
         List<String> here = selling.stream()
-                .filter(auth -> auth.coversRegion(region))
+                .filter(auth -> Areas.overlap(auth.regions(), region))
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
                 .toList();

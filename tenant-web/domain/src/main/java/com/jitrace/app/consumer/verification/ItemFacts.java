@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -21,8 +22,10 @@ import java.util.Set;
  * @param retired whether every licence of the brand has ended
  * @param inside the parts that the brand shows to everyone
  * @param way who has the item and where it may be offered
- * @param markets the regions and countries in which the brand has the product sold by anybody
+ * @param markets the regions and countries in which the brand has sites, or has the product sold by anybody
  * @param history how often and from where the code was checked
+ * @param doubted whether a medium or strong alert about the code is open
+ * @param builtInto the name of the product around a part, or ""
  */
 record ItemFacts(
         ItemState state,
@@ -36,6 +39,8 @@ record ItemFacts(
         ItemWay way,
         Set<String> markets,
         History history,
+        boolean doubted,
+        String builtInto,
         ItemLabel label,
         Verdict.Record record) {
     String status() {
@@ -60,14 +65,14 @@ record ItemFacts(
         return sale.map(Verdict.Sale::region).orElse(way.lastRegion());
     }
 
-    /** Whether the record has any place for the item. */
-    boolean saysWhere() {
-        return !lastRegion().isEmpty() || !way.territory().isEmpty();
-    }
-
     /** Whether goods can reach this ISO 3166-2 region from the item's channel in ordinary ways: it is in the same country, or one of the brand's markets. */
     boolean isWithinReach(String region) {
-        return way.isInCountryOf(region) || ItemWay.covers(markets, region);
+        return way.isInCountryOf(region) || Areas.overlap(markets, region);
+    }
+
+    /** Whether the place is in one of the brand's markets, or in the country in which the item was last recorded. */
+    boolean isAtHome(String place) {
+        return Areas.overlap(markets, place) || Areas.contains(Areas.country(way.lastRegion()), place);
     }
 
     int checksSinceSale() {
@@ -93,6 +98,6 @@ record ItemFacts(
 
     Verdict.Standing standing() {
         return new Verdict.Standing(
-                status(), lot, history.checks(), history.regions().size(), history.firstMonth(), checksSinceSale());
+                status(), lot, history.checks(), history.regions().size(), history.firstCheck(), checksSinceSale());
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.delivery.MissingGoods;
+import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownParts;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -72,8 +72,11 @@ class ItemFactsReader {
         KnownRights.Rights inForce = rights.at(session, item.brand(), cursor);
         Territories territories =
                 new Territories(brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
-        boolean missing =
-                batch.anyReportedMissing() && new MissingGoods(session).contains(item.ref(), item.index(), state);
+        BatchFlags flags = batch.flags();
+        WholeProduct whole = state.status().equals(ItemState.CONSUMED)
+                ? WholeProduct.around(session, model, item)
+                : WholeProduct.NONE;
+        GoodsMark mark = whole.mark() == GoodsMark.NONE ? flags.mark(session, item) : whole.mark();
         ItemFacts facts = new ItemFacts(
                 state,
                 lot.label(),
@@ -86,9 +89,11 @@ class ItemFactsReader {
                         .orElse(List.of()),
                 history.sale(journey, state.status()),
                 history.recall(session, item, product, lot.label(), current),
-                territories.wayOf(state, journey, missing),
-                territories.markets(),
+                territories.wayOf(state, journey, flags.isMissing(session, item, state), mark),
+                territories.markets(flags.homes()),
                 new Histories(session).of(item.ref(), item.index(), now),
+                flags.isDoubted(session, item),
+                whole.name(),
                 new ItemLabel(
                         lot.days(),
                         asReleased(session, product, journey),

@@ -14,7 +14,7 @@ import java.util.Optional;
 public record ItemLabel(LotDays days, Optional<ProductData> asReleased, LocalDate today) {
     public static final ItemLabel NONE = new ItemLabel(LotDays.NONE, Optional.empty(), LocalDate.EPOCH);
 
-    boolean isExpired() {
+    public boolean isExpired() {
         return days.isExpiredOn(today);
     }
 

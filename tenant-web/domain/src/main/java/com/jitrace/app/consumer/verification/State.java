@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
 /**
- * The states of a verdict, in order of precedence: the first that applies is given. UNAVAILABLE says nothing about the code. STOLEN and YOURS are
- * reserved for statements of owners; they have texts, but no rule gives them.
+ * The states of a verdict, in order of precedence: the first that applies is given. UNAVAILABLE says nothing about the code. No rule gives YOURS:
+ * only the owner's own browser shows it.
  */
 public enum State {
     UNAVAILABLE,

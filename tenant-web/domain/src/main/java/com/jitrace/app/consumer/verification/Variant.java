@@ -17,13 +17,17 @@ record Variant(String key, String colour) {
     static final Variant JUST_SOLD = new Variant("SOLD.fresh", "blue");
     static final Variant OFTEN_SINCE_SALE = new Variant("SOLD.often", "amber");
     static final Variant OTHER_REGION = new Variant("MISMATCH.other-region", "blue");
+    static final Variant OTHER_MARKET = new Variant("MISMATCH", "blue");
+    static final Variant BUILT_IN = new Variant("MISMATCH.built-in", "blue");
+    static final Variant TESTER = new Variant("REPEATED.tester", "blue");
     static final Variant EXPIRED = new Variant("MISMATCH.expired", "amber");
     static final Variant SHOWN_IN_PUBLIC = new Variant("REPEATED.public", "grey");
 
     static Variant of(Verdict verdict) {
         String state = verdict.state().name();
         return switch (verdict.state()) {
-            case RECALLED, STOLEN, UNKNOWN, CANCELLED, NOT_RELEASED -> new Variant(state, "red");
+            case STOLEN -> verdict.isDisputed() ? new Variant("STOLEN.disputed", "amber") : new Variant(state, "red");
+            case RECALLED, UNKNOWN, CANCELLED, NOT_RELEASED -> new Variant(state, "red");
             case RETIRED, MISTYPED, UNAVAILABLE -> new Variant(state, "grey");
             case MATCH, YOURS -> new Variant(state, "green");
             case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));
@@ -50,8 +54,19 @@ record Variant(String key, String colour) {
         } else if (verdict.isSaid(VerdictRules.REPEATED) || verdict.isSaid(VerdictRules.AFTER_SALE)) {
             boolean sinceSale = verdict.standing().checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
             return Optional.of(sinceSale ? OFTEN_SINCE_SALE : repeated(verdict));
+        } else if (verdict.isSaid(VerdictRules.TESTER)) {
+            return Optional.of(TESTER);
         }
         return Optional.of(SHOWN_IN_PUBLIC).filter(shown -> verdict.isSaid(VerdictRules.SHOWN_IN_PUBLIC));
+    }
+
+    /** For checks that are no warning, but too unusual for good news. */
+    private static Optional<Variant> unusual(Verdict verdict) {
+        if (verdict.isSaid(VerdictRules.OFTEN)) {
+            return Optional.of(new Variant("REPEATED.often", "blue"));
+        }
+        return Optional.of(new Variant("REPEATED.under-review", "blue"))
+                .filter(any -> verdict.isSaid(VerdictRules.UNDER_REVIEW));
     }
 
     private static Variant repeated(Verdict verdict) {
@@ -66,43 +81,47 @@ record Variant(String key, String colour) {
     private static Variant mismatch(Verdict verdict) {
         Optional<Variant> checks = ofChecks(verdict);
         Optional<Variant> red = checks.filter(variant -> variant.colour().equals("red"));
-        Variant usual = new Variant("MISMATCH", "amber");
-        if (verdict.isSaid(VerdictRules.MISSING)) {
+        if (verdict.isSaid(VerdictRules.LOST)) {
+            return new Variant("MISMATCH.lost", "red");
+        } else if (verdict.isSaid(VerdictRules.MISSING)) {
             return red.orElse(new Variant("MISMATCH.missing", "amber"));
         } else if (verdict.isSaid(VerdictRules.EXPIRED)) {
             return red.orElse(EXPIRED);
         } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
-            return red.orElse(usual);
+            return checks.or(() -> unusual(verdict)).orElse(BUILT_IN);
         }
-        return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : usual);
+        return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : OTHER_MARKET);
     }
 
     /** Soon after a sale, the buyer is the most likely person to scan the code. */
     private static Variant sold(Verdict verdict) {
         boolean justSold = verdict.owner().isEmpty()
                 && !verdict.label().isExpired()
-                && verdict.standing().checksSinceSale() < Verdict.Standing.MANY_CHECKS
                 && verdict.sale()
                         .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
                         .isPresent();
-        return ofChecks(verdict).orElseGet(() -> justSold ? JUST_SOLD : ofSale(verdict));
+        return ofChecks(verdict)
+                .or(() ->
+                        unusual(verdict).filter(any -> ofSale(verdict).colour().equals("blue")))
+                .orElseGet(() -> justSold ? JUST_SOLD : ofSale(verdict));
     }
 
-    /** What the record says of a sold item, whatever its checks. */
+    /** What the record says of a sold item, whatever its checks. A buyer may scan it months later, so only an owner or an expiry warns. */
     static Variant ofSale(Verdict verdict) {
         String key = verdict.sale()
                 .map(sale -> Regions.isCalled(sale.region(), sale.city()) ? "SOLD.nocity" : "SOLD")
                 .orElse("SOLD.owned");
-        return new Variant(key, "amber");
+        return new Variant(key, verdict.owner().isPresent() || verdict.label().isExpired() ? "amber" : "blue");
     }
 
     private static Variant open(Verdict verdict) {
+        Optional<Variant> checks = ofChecks(verdict).or(() -> unusual(verdict));
         if (verdict.isSaid(VerdictRules.PART_RECALLED)) {
             return new Variant("OPEN.part-recalled", "blue");
         } else if (verdict.isSaid(VerdictRules.PART_HELD)) {
             return new Variant("OPEN.part-held", "blue");
-        } else if (verdict.isSaid(VerdictRules.SHOWN_IN_PUBLIC)) {
-            return SHOWN_IN_PUBLIC;
+        } else if (checks.isPresent()) {
+            return checks.get();
         } else if (verdict.record().isStale()) {
             return new Variant("OPEN.stale", "blue");
         } else if (verdict.isSaid(VerdictRules.PARTNER_ENDED)) {

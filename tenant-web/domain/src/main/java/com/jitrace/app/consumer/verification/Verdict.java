@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -183,15 +184,19 @@ public record Verdict(
      * @param lot its label, or ""
      * @param checks how often the code was checked
      * @param regions number of different regions that were chosen
-     * @param firstMonth month of the first check, ISO 8601, or ""
+     * @param firstCheck its day, or only its month, ISO 8601; or ""
      * @param checksSinceSale 0 for an item that is not sold
      */
-    public record Standing(String status, String lot, int checks, int regions, String firstMonth, int checksSinceSale) {
+    public record Standing(String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale) {
         /** From this number on, checks are more than a buyer and a few friends make. */
         static final int MANY_CHECKS = 6;
 
         /** For a verdict without an item. */
         public static final Standing NONE = new Standing("", "", 0, 0, "", 0);
+
+        public String firstMonth() {
+            return History.month(firstCheck);
+        }
     }
 
     /**
@@ -265,6 +270,29 @@ public record Verdict(
     /** Whether one of the reasons has this detail. */
     boolean isSaid(String detail) {
         return reasons.stream().anyMatch(reason -> reason.detail().equals(detail));
+    }
+
+    /** NOT_CHECKED also for a question that was not asked. */
+    public Answer answerTo(Question question) {
+        return reasons.stream()
+                .filter(reason -> reason.question() == question)
+                .map(Reason::answer)
+                .findFirst()
+                .orElse(Answer.NOT_CHECKED);
+    }
+
+    /** The argument of the reason with this detail, or "". */
+    String argumentOf(String detail) {
+        return reasons.stream()
+                .filter(reason -> reason.detail().equals(detail))
+                .map(Reason::argument)
+                .findFirst()
+                .orElse("");
+    }
+
+    public boolean isDisputed() {
+        return owner().filter(owner -> owner.registration().disputedAt().isPresent())
+                .isPresent();
     }
 
     /** The number of questions whose answer fits. */

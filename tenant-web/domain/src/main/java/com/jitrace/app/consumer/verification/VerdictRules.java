@@ -1,12 +1,15 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CodeMark;
+import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -15,6 +18,8 @@ import java.util.Optional;
 /**
  * The rules that derive a verdict's state and reasons from the facts. They have no side effects, so that a test can produce every state by its real
  * cause.
+ *
+ * <p>A missing record is never held against the consumer, and nothing is green against something that is known.
  */
 record VerdictRules(State state, List<Reason> reasons) {
     /** A part inside is recalled, but not the item. */
@@ -24,6 +29,7 @@ record VerdictRules(State state, List<Reason> reasons) {
     static final String PART_HELD = "status.part-held";
 
     static final String MISSING = "status.missing";
+    static final String LOST = "status.lost";
     static final String PARTNER_ENDED = "status.partner-ended";
     static final String EXPIRED = "status.expired";
     static final String CONSUMED = "status.consumed";
@@ -40,6 +46,15 @@ record VerdictRules(State state, List<Reason> reasons) {
     static final String EXPLAINED = "history.explained";
     static final String COPIED = "history.copied";
     static final String SHOWN_IN_PUBLIC = "history.public";
+    static final String TESTER = "history.tester";
+    static final String OFTEN = "history.often";
+    static final String UNDER_REVIEW = "history.under-review";
+
+    /** From this number on, checks are unusual for one item. */
+    private static final int OFTEN_CHECKS = 10;
+
+    /** Ten checks in a week leave at least so many points, after the daily limit and their fading. */
+    private static final int OFTEN_POINTS = 35;
 
     /** From this number on, the page says that several people had the hidden code. */
     private static final int SEVERAL_CLAIMS = 2;
@@ -63,7 +78,7 @@ record VerdictRules(State state, List<Reason> reasons) {
         } else if (facts.status().equals(ItemState.ISSUED) || facts.status().isEmpty()) {
             return State.NOT_RELEASED;
         } else if (facts.status().equals(ItemState.CONSUMED)
-                || facts.way().missing()
+                || facts.way().isGone()
                 || isExpiredUnsold(facts)
                 || has(reasons, Question.PLACE, Answer.DIFFERS)) {
             return State.MISMATCH;
@@ -77,7 +92,9 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     /** A sale stays true after the brand's last licence, and its buyer goes on reading it. */
     private static boolean isRetiredUnsold(ItemFacts facts) {
-        return facts.retired() && !facts.status().equals(ItemState.SOLD);
+        return facts.retired()
+                && !facts.way().mark().isLoss()
+                && !facts.status().equals(ItemState.SOLD);
     }
 
     private static boolean isExpiredUnsold(ItemFacts facts) {
@@ -97,6 +114,9 @@ record VerdictRules(State state, List<Reason> reasons) {
         }
         if (isRetiredUnsold(facts)) {
             return new Reason(Question.STATUS, Answer.NOT_CHECKED, "status.retired", "");
+        }
+        if (facts.way().mark().isLoss()) {
+            return new Reason(Question.STATUS, Answer.DIFFERS, LOST, "");
         }
         if (facts.way().missing()) {
             return new Reason(Question.STATUS, Answer.DIFFERS, MISSING, "");
@@ -119,7 +139,7 @@ record VerdictRules(State state, List<Reason> reasons) {
                         : released(facts);
             case ItemState.SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, SOLD, "");
             case ItemState.CANCELLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.cancelled", "");
-            case ItemState.CONSUMED -> new Reason(Question.STATUS, Answer.DIFFERS, CONSUMED, "");
+            case ItemState.CONSUMED -> new Reason(Question.STATUS, Answer.DIFFERS, CONSUMED, facts.builtInto());
             case ItemState.DESTROYED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.destroyed", "");
             default -> new Reason(Question.STATUS, Answer.DIFFERS, "status.issued", "");
         };
@@ -143,19 +163,26 @@ record VerdictRules(State state, List<Reason> reasons) {
         if (facts.owner().isPresent()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.owned", "");
         }
+        if (facts.status().equals(ItemState.CONSUMED) || facts.way().mark() != GoodsMark.NONE) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.anywhere", "");
+        }
         if (region.isEmpty()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.not-asked", "");
         }
-        if (region.get().equals(last)) {
+        if (facts.sale().isPresent()
+                ? Areas.overlap(last, region.get())
+                : facts.way().isAtLastRecord(region.get())) {
             return new Reason(Question.PLACE, Answer.FITS, "place.fits", last);
         }
         if (facts.sale().isPresent()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.sold-elsewhere", last);
         }
-        if (facts.way().covers(region.get())) {
+        boolean withPartner = facts.way().withPartner();
+        if (facts.way().covers(region.get()) || (!withPartner && facts.isAtHome(region.get()))) {
             return new Reason(Question.PLACE, Answer.FITS, "place.market", region.get());
         }
-        if (!facts.saysWhere()) {
+        // goods leave a brand without a recorded shipment too
+        if (!withPartner || facts.way().territory().isEmpty()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.nothing-recorded", "");
         }
         return new Reason(
@@ -165,7 +192,7 @@ record VerdictRules(State state, List<Reason> reasons) {
                 last);
     }
 
-    /** The answer depends only on earlier checks and the brand's mark. It is the same for every consumer, and does not show the level ALERT. */
+    /** The answer depends on earlier checks, and on the brand's marks and alerts. It is the same for every consumer. */
     private static Reason history(ItemFacts facts) {
         CodeMark mark = facts.history().mark();
         Score score = facts.history().score();
@@ -174,6 +201,8 @@ record VerdictRules(State state, List<Reason> reasons) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, COPIED, "");
         } else if (mark == CodeMark.SHOWN_IN_PUBLIC) {
             return new Reason(Question.HISTORY, Answer.NOT_CHECKED, SHOWN_IN_PUBLIC, "");
+        } else if (facts.way().mark() == GoodsMark.TESTER) {
+            return new Reason(Question.HISTORY, Answer.NOT_CHECKED, TESTER, "");
         } else if (score.level() == Level.RED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, WIDESPREAD, points);
         } else if (score.level() == Level.AMBER) {
@@ -182,11 +211,26 @@ record VerdictRules(State state, List<Reason> reasons) {
                     Answer.DIFFERS,
                     score.secondClaims() >= SEVERAL_CLAIMS ? SECOND_CLAIMS : REPEATED,
                     points);
-        } else if (mark == CodeMark.EXPLAINED) {
-            return new Reason(Question.HISTORY, Answer.FITS, EXPLAINED, "");
         }
-        return facts.checksSinceSale() >= Verdict.Standing.MANY_CHECKS
-                ? new Reason(Question.HISTORY, Answer.DIFFERS, AFTER_SALE, String.valueOf(facts.checksSinceSale()))
-                : new Reason(Question.HISTORY, Answer.FITS, QUIET, "");
+        return belowAmber(facts);
+    }
+
+    /** One keen owner makes many checks too, so they warn only after a crowded day. */
+    private static Reason belowAmber(ItemFacts facts) {
+        History history = facts.history();
+        boolean explained = history.mark() == CodeMark.EXPLAINED;
+        boolean often = explained
+                ? history.score().total() >= OFTEN_POINTS && history.checks() >= OFTEN_CHECKS
+                : history.checks() >= OFTEN_CHECKS || facts.checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
+        if (!explained
+                && facts.checksSinceSale() >= OFTEN_CHECKS
+                && history.score().crowdedDays() > 0) {
+            return new Reason(Question.HISTORY, Answer.DIFFERS, AFTER_SALE, String.valueOf(facts.checksSinceSale()));
+        } else if (often) {
+            return new Reason(Question.HISTORY, Answer.NOT_CHECKED, OFTEN, String.valueOf(history.checks()));
+        } else if (facts.doubted()) {
+            return new Reason(Question.HISTORY, Answer.NOT_CHECKED, UNDER_REVIEW, "");
+        }
+        return new Reason(Question.HISTORY, Answer.FITS, explained ? EXPLAINED : QUIET, "");
     }
 }

@@ -34,7 +34,7 @@ public record Wording(Verdict verdict, Texts text) {
     /** Whether nothing speaks against the item, although the answer is not green. */
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
-                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD)
+                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.BUILT_IN)
                         .contains(variant());
     }
 
@@ -44,7 +44,7 @@ public record Wording(Verdict verdict, Texts text) {
     }
 
     public boolean isMeantForOtherRegion() {
-        return variant().equals(Variant.OTHER_REGION);
+        return List.of(Variant.OTHER_REGION, Variant.OTHER_MARKET).contains(variant());
     }
 
     /** The warnings of packs, and then the platform's own notes. */
@@ -124,6 +124,12 @@ public record Wording(Verdict verdict, Texts text) {
             return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values(variant));
         } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {
             return recorded() + " " + text.say("verdict." + variant.key() + ".text", values(variant));
+        } else if (variant.colour().equals("blue") && !variant.equals(Variant.JUST_SOLD)) {
+            return text.say(
+                    variant.equals(Variant.TESTER)
+                            ? "verdict.SOLD.public.text"
+                            : variant.isAboutChecks() ? "verdict.SOLD.unusual.text" : "verdict.SOLD.earlier.text",
+                    recorded());
         } else if (variant.isAboutChecks()) {
             return text.say(
                     variant.equals(Variant.SHOWN_IN_PUBLIC) ? "verdict.SOLD.public.text" : "verdict.SOLD.doubted.text",
@@ -139,10 +145,26 @@ public record Wording(Verdict verdict, Texts text) {
         if (facts.isEmpty() && verdict.state() == State.SOLD && verdict.isSoldByBuyersWord()) {
             facts.add(text.say("sale.unrecorded"));
         }
-        if (verdict.state() == State.SOLD && !variant().equals(Variant.OFTEN_SINCE_SALE)) {
+        if (verdict.state() == State.SOLD
+                && verdict.standing().checks() > 0
+                && !variant().equals(Variant.OFTEN_SINCE_SALE)) {
             facts.add(text.say("sale.checks", verdict.standing().checksSinceSale()));
         }
         return facts;
+    }
+
+    /** Whether and when the code was checked before; empty for a code without an item. */
+    public Optional<String> earlierChecks() {
+        Verdict.Standing standing = verdict.standing();
+        String first = standing.firstCheck();
+        if (standing.checks() == 0 || first.isEmpty()) {
+            return Optional.of(text.say("checks.first"))
+                    .filter(any -> !standing.status().isEmpty());
+        }
+        return Optional.of(
+                first.equals(standing.firstMonth())
+                        ? text.say("checks.since-month", standing.checks(), month(YearMonth.parse(first)))
+                        : text.say("checks.since-day", standing.checks(), day(LocalDate.parse(first))));
     }
 
     private Variant variant() {
@@ -162,7 +184,10 @@ public record Wording(Verdict verdict, Texts text) {
                 verdict.recall()
                         .map(recall -> recall(recall.in(text.language())))
                         .orElseGet(() -> new Object[] {"", "", ""});
-            case MISMATCH -> new Object[] {mismatch(), verdict.brand(), place(verdict.place()), expiry()};
+            case MISMATCH ->
+                new Object[] {
+                    verdict.argumentOf(VerdictRules.CONSUMED), verdict.brand(), place(verdict.place()), expiry()
+                };
             case OPEN -> new Object[] {verdict.brand(), verdict.record().ageMinutes()};
             default -> new Object[] {verdict.brand(), verdict.fitting()};
         };
@@ -185,15 +210,6 @@ public record Wording(Verdict verdict, Texts text) {
     private Object[] repeated(Verdict.Standing standing) {
         String month = standing.firstMonth().isEmpty() ? "" : month(YearMonth.parse(standing.firstMonth()));
         return new Object[] {standing.checks(), standing.regions(), month, verdict.brand()};
-    }
-
-    private String mismatch() {
-        return verdict.reasons().stream()
-                .filter(reason -> reason.answer() == Verdict.Answer.DIFFERS && text.has("mismatch." + reason.detail()))
-                .findFirst()
-                .map(reason ->
-                        text.say("mismatch." + reason.detail(), place(verdict.place()), place(reason.argument())))
-                .orElseGet(() -> text.say("mismatch.other"));
     }
 
     /** The number of pieces inside, when they were built in, and their maker as far as it is public. */
@@ -232,9 +248,11 @@ public record Wording(Verdict verdict, Texts text) {
         return Owner.purchases(verdict.events()).contains(step.event());
     }
 
-    /** The answer as it is marked. A fresh sale is what its buyer expects, so it gets no cross. */
+    /** The answer as it is marked. A buyer expects a sale, or a part inside its product, so those get no cross. */
     public Verdict.Answer answer(Verdict.Reason reason) {
-        return reason.detail().equals(VerdictRules.SOLD) && isReassuring() ? Verdict.Answer.FITS : reason.answer();
+        return List.of(VerdictRules.SOLD, VerdictRules.CONSUMED).contains(reason.detail()) && colour().equals("blue")
+                ? Verdict.Answer.FITS
+                : reason.answer();
     }
 
     /** A question's answer as a sentence. */

@@ -22,12 +22,8 @@ public record MissingGoods(Session session) {
                                 DeliveryState.of(report.subject(), state).isOpen());
     }
 
-    /** Whether an open report names any item of the batch. */
-    public boolean anyOf(String ref) {
-        return Sql.of(
-                                "SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING')",
-                                ref)
-                        .number(session)
-                == 1;
+    /** The condition that an open report names some item of the batch. */
+    public static Sql anyOf(String ref) {
+        return Sql.of("EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING')", ref);
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -77,7 +78,7 @@ class PieceShares {
                 .anyMatch(auth -> isInForce(auth, now)
                         && auth.acts().contains(act.written())
                         && share.products().stream().allMatch(auth::covers)
-                        && auth.coversRegion(region));
+                        && auth.regions().stream().anyMatch(area -> area.equals("*") || Areas.overlap(area, region)));
     }
 
     private static boolean isInForce(CertifiedAuthorisation auth, long now) {

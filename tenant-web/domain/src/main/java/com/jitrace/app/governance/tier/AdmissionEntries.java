@@ -37,8 +37,10 @@ class AdmissionEntries {
         this.outbox = outbox;
     }
 
-    Written write(Patron patron, Organisation partner, PartnerForm form) {
+    /** @param name for the brand's directory */
+    Written write(Patron patron, Organisation partner, String name, PartnerForm form) {
         SignedIn who = unitOfWork.user();
+        CanonicalJson named = CanonicalJson.EMPTY.with("name", name);
         String party = unitOfWork.newId();
         PartyKey key = unitOfWork.inDatabaseOf(
                 partner.id(),
@@ -47,7 +49,8 @@ class AdmissionEntries {
         return unitOfWork.inOwnDatabase(session -> {
             Admit admission = new Admit(
                     party,
-                    commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", partner.name())),
+                    commitments.createCommitment(
+                            session, name.equals(partner.name()) ? named : named.with("organisation", partner.name())),
                     key.keyId(),
                     Base64.getEncoder().encodeToString(key.publicKey()),
                     patron.right().map(CertifiedAuthorisation::id));

@@ -26,7 +26,7 @@ public class AdmittingPartners {
     /**
      * On its way to the chain.
      *
-     * @param token of the link for a new organisation's first account; it cannot be shown again
+     * @param token of the link for a new organisation's first account, if the form named one; it cannot be shown again
      */
     public record Admitted(String name, String party, long submission, Optional<String> token) implements Outcome {}
 
@@ -67,12 +67,19 @@ public class AdmittingPartners {
         chain.mustBeOpen();
         OrganisationId brand = patron.orElseThrow().party().tenant();
         if (form.reference().isEmpty()) {
+            PartnerNames names = PartnerNames.of(brand, form);
             return requests.create(
                             brand,
-                            form.name(),
-                            form.login(),
+                            names.organisation(),
+                            names.login(),
                             Set.of(Preset.named(form.kind()).orElseThrow().role()))
-                    .map(created -> admit(patron.get(), created.organisation(), form, Optional.of(created.token())))
+                    .map(created -> admit(
+                            patron.get(),
+                            created.organisation(),
+                            names.shown(),
+                            form,
+                            Optional.of(created.token())
+                                    .filter(token -> !form.login().isEmpty())))
                     .orElseGet(() -> new NotAdmitted("name", "apply.name-taken"));
         }
         Optional<Organisation> known = requests.byReference(form.reference());
@@ -81,7 +88,7 @@ public class AdmittingPartners {
                     "reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
         }
         requests.ask(brand, known.get().id());
-        return admit(patron.get(), known.get(), form, Optional.empty());
+        return admit(patron.get(), known.get(), known.get().name(), form, Optional.empty());
     }
 
     List<FieldFault> faults(Patron patron, PartnerForm form) {
@@ -90,9 +97,12 @@ public class AdmittingPartners {
         }
         List<FieldFault> faults = new ArrayList<>();
         if (form.reference().isEmpty()) {
-            requests.againstName(patron.party().tenant(), form.name())
+            PartnerNames names = PartnerNames.of(patron.party().tenant(), form);
+            requests.againstName(patron.party().tenant(), names.organisation())
                     .ifPresent(key -> faults.add(FieldFault.of("name", key)));
-            requests.againstLogin(form.login()).ifPresent(key -> faults.add(FieldFault.of("login", key)));
+            requests.againstLogin(names.login())
+                    .filter(key -> !form.login().isEmpty() || faults.isEmpty())
+                    .ifPresent(key -> faults.add(FieldFault.of("login", key)));
         } else {
             requests.againstNumber(patron.party().tenant())
                     .ifPresent(key -> faults.add(FieldFault.of("reference", key)));
@@ -101,11 +111,11 @@ public class AdmittingPartners {
         return faults;
     }
 
-    private Outcome admit(Patron patron, Organisation partner, PartnerForm form, Optional<String> token) {
-        AdmissionEntries.Written written = entries.write(patron, partner, form);
+    private Outcome admit(Patron patron, Organisation partner, String name, PartnerForm form, Optional<String> token) {
+        AdmissionEntries.Written written = entries.write(patron, partner, name, form);
         requests.admitted(patron.party().tenant(), partner.id());
-        log.record(patrons.user(), SecurityEvent.Kind.PARTNER_ADMITTED, partner.name());
-        return new Admitted(partner.name(), written.party(), written.submission(), token);
+        log.record(patrons.user(), SecurityEvent.Kind.PARTNER_ADMITTED, name);
+        return new Admitted(name, written.party(), written.submission(), token);
     }
 
     /** A new link for the first account of a partner that this organisation created; empty once that has an account. */

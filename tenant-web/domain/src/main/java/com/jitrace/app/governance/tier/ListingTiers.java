@@ -1,8 +1,10 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.SiteRows;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -42,10 +44,19 @@ public class ListingTiers {
             boolean admitsOthers,
             long sites,
             long items,
-            boolean joined) {
+            boolean joined,
+            Receipts receipts) {
         public boolean isAuthorised() {
             return !regions.isEmpty();
         }
+    }
+
+    /** Whether a partner records what it receives. */
+    public enum Receipts {
+        RECORDED,
+        NONE_SO_FAR,
+        /** The brand has said that it records nothing. */
+        NOT_EXPECTED
     }
 
     /** What one brand's database says about its partners. */
@@ -55,7 +66,9 @@ public class ListingTiers {
             List<CertifiedAuthorisation> lasting,
             Map<String, Long> sites,
             Map<String, Long> items,
-            Set<String> joined) {
+            Set<String> joined,
+            Set<String> silent,
+            Set<String> calledSilent) {
         Stream<TierRow> below(String parent, int level) {
             return partners.stream()
                     .filter(partner -> partner.parent().equals(parent))
@@ -82,7 +95,10 @@ public class ListingTiers {
                     own.stream().anyMatch(auth -> auth.acts().contains("authorise")),
                     sites.getOrDefault(party, 0L),
                     items.getOrDefault(party, 0L),
-                    joined.contains(party));
+                    joined.contains(party),
+                    calledSilent.contains(party)
+                            ? Receipts.NOT_EXPECTED
+                            : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED);
         }
     }
 
@@ -135,6 +151,8 @@ public class ListingTiers {
                                 .toList(),
                         new SiteRows(session).countsByPartner(),
                         own ? items.sums(session) : Map.of(),
-                        joined));
+                        joined,
+                        Arrivals.silentPartners(session),
+                        new PartnerRows(session).calledSilent()));
     }
 }

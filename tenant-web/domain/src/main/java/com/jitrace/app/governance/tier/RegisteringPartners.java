@@ -48,18 +48,23 @@ class RegisteringPartners implements PreSubmitDelivery {
             if (statement instanceof Admit admission) {
                 String name = unitOfWork.inDatabaseOf(
                         from, session -> commitments.openedText(session, admission.nameCommit(), "name"));
-                organisations.named(name).ifPresent(partner -> register(from, tenant, partner, admission.party()));
+                String onPlatform = unitOfWork.inDatabaseOf(
+                        from, session -> commitments.openedText(session, admission.nameCommit(), "organisation"));
+                organisations
+                        .named(onPlatform.isEmpty() ? name : onPlatform)
+                        .ifPresent(partner -> register(from, tenant, partner, name, admission.party()));
             }
         }
     }
 
-    private void register(OrganisationId patron, OrganisationId brand, Organisation partner, String party) {
+    private void register(
+            OrganisationId patron, OrganisationId brand, Organisation partner, String name, String party) {
         // the operators may have admitted it in the same moment, under another party
         if (organisations.party(partner.id(), brand, "partner", party).id().equals(party)) {
             String parent = patron.equals(brand)
                     ? ""
                     : organisations.findParty(patron, brand).orElseThrow().id();
-            partners.add(brand, party, partner.name(), parent, unitOfWork.now());
+            partners.add(brand, party, name, parent, unitOfWork.now());
         }
         requests.admitted(brand, partner.id());
     }

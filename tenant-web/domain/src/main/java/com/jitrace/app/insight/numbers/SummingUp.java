@@ -2,6 +2,7 @@ package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.Allowed;
@@ -52,14 +53,14 @@ public class SummingUp {
         this.clock = clock;
     }
 
-    /** By ISO 3166-2 region; "" where none is known. Goods on the way count where they left. */
+    /** By ISO 3166-2 region; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
     public Map<String, Figures> byRegion(Cut cut) {
-        return read(goods("place", cut), sales("place", cut), checks("place", cut));
+        return read(goods(placeOfGoods(), cut), sales("place", cut), checks("place", cut));
     }
 
     /** By party id. Goods on the way count for their receiver. */
     public Map<String, Figures> byHolder(Cut cut) {
-        return read(goods("IF(addressee = '', custodian, addressee)", cut), sales("custodian", cut));
+        return read(goods(Sql.of("IF(addressee = '', custodian, addressee)"), cut), sales("custodian", cut));
     }
 
     /** Sales and checks of each day that had some. */
@@ -74,7 +75,7 @@ public class SummingUp {
         Sql checks = Sql.of(
                 "SELECT (SELECT MIN(ref) FROM code_batch b WHERE b.product_id = c.name), 0, 0, 0, 0, checks FROM (?) c",
                 checks("product_id", cut));
-        Map<String, Figures> batches = read(goods("ref", cut), sales("ref", cut), checks);
+        Map<String, Figures> batches = read(goods(Sql.of("ref"), cut), sales("ref", cut), checks);
         Map<KnownNames.BatchProduct, Figures> all = new HashMap<>();
         names.products(batches.keySet())
                 .forEach((ref, product) -> all.merge(product, batches.getOrDefault(ref, Figures.NONE), Figures::plus));
@@ -103,15 +104,25 @@ public class SummingUp {
                 user.required().organisation(), session -> new Histories(session).of(ref, index, clock.millis()));
     }
 
-    private Sql goods(String key, Cut cut) {
+    private Arrivals arrivals() {
+        return new Arrivals("rm_holding", clock.millis());
+    }
+
+    private Sql placeOfGoods() {
+        return databases.of(user.required().organisation(), arrivals()::place);
+    }
+
+    private Sql goods(Sql key, Cut cut) {
+        Arrivals arrivals = arrivals();
         return Sql.of(
-                "SELECT " + key + " AS name, SUM(IF(addressee = '', items, 0)), SUM(IF(addressee = '', 0, items)),"
-                        + " SUM(IF(due BETWEEN 1 AND ?, items, 0)), 0, 0 FROM rm_holding"
-                        + " WHERE status = 'released' AND ? AND ? AND ? GROUP BY name",
-                clock.millis(),
+                "SELECT name, SUM(IF(way, 0, items)), SUM(IF(way, items, 0)), SUM(IF(late, items, 0)), 0, 0 FROM"
+                        + " (SELECT ? AS name, ? AS way, ? AS late, items FROM rm_holding WHERE status = 'released' AND ? AND ? AND ?) g GROUP BY name",
+                key,
+                arrivals.isOnTheWay(),
+                arrivals.isLate(),
                 names.followed(),
                 names.batches("", cut.product()),
-                GoodsFilter.at(cut.place()));
+                cut.place().isEmpty() ? GoodsFilter.at("") : GoodsFilter.at(cut.place(), placeOfGoods()));
     }
 
     private Sql sales(String key, Cut cut) {

@@ -15,6 +15,7 @@ public record Hit(Kind kind, String id, String title, String detail, boolean exa
         NEAR,
         UNIT,
         ORDER,
+        DESPATCH,
         LOT,
         PRODUCT,
         PARTNER,

@@ -2,6 +2,7 @@ package com.jitrace.app.insight.search;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.despatch.DespatchNumbers;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.Allowed;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
- * Finds items, units, orders, lots, products, partners and reports by one text. What the organisation may not see is not found. Half a code leads
+ * Finds items, units, orders, despatches, lots, products, partners and reports by one text. What the organisation may not see is not found. Half a code leads
  * to its order and never to whole codes, because lists of codes need a second person.
  */
 @ApplicationScoped
@@ -61,6 +62,7 @@ public class Searching {
                         near(text),
                         units(sscc.map(Sscc::value).orElse(text.text())),
                         orders(text),
+                        despatches(text.text()),
                         lots(text.text()),
                         products(text.text()),
                         partners(text.text()),
@@ -123,6 +125,12 @@ public class Searching {
                 .stream()
                 .map(ref -> new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
                 .toList();
+    }
+
+    private List<Hit> despatches(String text) {
+        return lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)
+                ? List.of()
+                : rows(Hit.Kind.DESPATCH, DespatchNumbers.containing(text));
     }
 
     private List<Hit> lots(String text) {

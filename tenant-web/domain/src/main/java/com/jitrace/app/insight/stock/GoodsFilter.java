@@ -1,7 +1,9 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Which groups of goods a list shows; "" leaves a side open.
@@ -32,38 +34,47 @@ public record GoodsFilter(String text, String product, String holder, String pla
         return new GoodsFilter("", "", "", "", stage);
     }
 
-    Sql condition(KnownNames names, long now) {
+    /** @param placeOfRow read only if the filter names a place */
+    Sql condition(KnownNames names, Arrivals arrivals, Supplier<Sql> placeOfRow) {
         List<String> holders = holder.equals(SELF) ? names.ownParties() : List.of(Sql.ascii(holder));
         return Sql.of(
                         "? AND ? AND ? AND ?",
-                        stage(names, now),
+                        stage(names, arrivals),
                         names.followed(),
                         names.batches(text, product),
-                        at(place))
+                        place.isEmpty() ? at("") : at(place, placeOfRow.get()))
                 .andIf(
                         !holder.isEmpty(),
-                        "custodian IN (?) OR addressee IN (?) OR ? AND custodian = ''",
+                        "custodian IN (?) AND NOT ? OR addressee IN (?) OR ? AND custodian = ''",
                         holders,
+                        arrivals.isDelivered(),
                         holders,
                         holder.equals(SELF));
     }
 
     /** The condition for rows in this country or region; for all rows if it is "". */
     public static Sql at(String place) {
-        return place.isEmpty() ? Sql.of("TRUE") : Sql.of("? IN (place, LEFT(place, 2))", Sql.ascii(place));
+        return at(place, Sql.of("place"));
     }
 
-    private Sql stage(KnownNames names, long now) {
+    /** The same for rows whose place is this expression. */
+    public static Sql at(String place, Sql ofRow) {
+        return place.isEmpty()
+                ? Sql.of("TRUE")
+                : Sql.of(place.length() == 2 ? "LEFT(?, 2) = ?" : "? = ?", ofRow, Sql.ascii(place));
+    }
+
+    private Sql stage(KnownNames names, Arrivals arrivals) {
         return switch (stage) {
             case CURRENT -> Sql.of("status IN ('issued', 'released')");
             case ISSUED -> Sql.of("status = 'issued'");
-            case STOCK -> Sql.of("status = 'released' AND addressee = ''");
+            case STOCK -> Sql.of("status = 'released' AND NOT ?", arrivals.isOnTheWay());
             case INCOMING ->
                 Sql.of(
                         "addressee IN (?) AND (custodian <> addressee OR NOT EXISTS (SELECT 1 FROM receiving_part gated WHERE gated.ref = rm_holding.ref))",
                         names.ownParties());
-            case WAY -> Sql.of("addressee <> ''");
-            case LATE -> Sql.of("due BETWEEN 1 AND ?", now);
+            case WAY -> arrivals.isOnTheWay();
+            case LATE -> arrivals.isLate();
             case SOLD -> Sql.of("status = 'sold'");
             case ENDED -> Sql.of("status NOT IN ('issued', 'released', 'sold')");
         };

@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -55,7 +56,7 @@ public class ListingGoods {
     }
 
     public ListPage<GoodsRow> page(GoodsFilter filter, Sorting sorting, int number) {
-        Sql source = Sql.of("rm_holding WHERE ?", filter.condition(names, clock.millis()));
+        Sql source = Sql.of("rm_holding WHERE ?", condition(filter));
         Sql movable = movable();
         return databases.of(
                 user.required().organisation(),
@@ -69,12 +70,22 @@ public class ListingGoods {
 
     /** The number of items that fit. */
     public long items(GoodsFilter filter) {
-        return sum(filter.condition(names, clock.millis()));
+        return sum(condition(filter));
     }
 
     /** The number of items that fit and whose next step this organisation can record. */
     public long movableItems(GoodsFilter filter) {
-        return sum(Sql.of("? AND ?", filter.condition(names, clock.millis()), movable()));
+        return sum(Sql.of("? AND ?", condition(filter), movable()));
+    }
+
+    private Sql condition(GoodsFilter filter) {
+        Arrivals arrivals = arrivals();
+        return filter.condition(
+                names, arrivals, () -> databases.of(user.required().organisation(), arrivals::place));
+    }
+
+    private Arrivals arrivals() {
+        return new Arrivals("rm_holding", clock.millis());
     }
 
     private long sum(Sql condition) {
@@ -136,7 +147,7 @@ public class ListingGoods {
      */
     public Optional<Selection> allBut(GoodsFilter filter, long shownItems, Set<String> keys) {
         return select(
-                filter.condition(names, clock.millis()),
+                condition(filter),
                 rows -> rows.stream().mapToLong(GoodsRow::items).sum() == shownItems
                         && rows.stream().map(GoodsRow::key).toList().containsAll(keys),
                 key -> !keys.contains(key));
@@ -171,9 +182,10 @@ public class ListingGoods {
 
     private List<GoodsRow> rows(Session session, Sql movable, Sql source) {
         return Sql.of(
-                        "SELECT " + KEY + ", items, since, due BETWEEN 1 AND ?, usual_millis, ? FROM ?",
-                        clock.millis(),
+                        "SELECT " + KEY + ", items, since, ?, usual_millis, ?, ? FROM ?",
+                        arrivals().isLate(),
                         movable,
+                        arrivals().isDelivered(),
                         source)
                 .list(
                         session,
@@ -183,7 +195,8 @@ public class ListingGoods {
                                 row.getLong(7),
                                 row.getBoolean(8),
                                 row.getLong(9),
-                                row.getBoolean(10)));
+                                row.getBoolean(10),
+                                row.getBoolean(11)));
     }
 
     private static GoodsGroup group(ResultSet row) throws SQLException {

@@ -69,6 +69,8 @@ public class SecurityEvent {
         LEGAL_PAGE,
         CASE_DECIDED,
         CODE_MARKED,
+        GOODS_MARKED,
+        DELIVERY_CONFIRMED,
         GATE_OPENED,
         GATE_CLOSED,
         PASSPORT_GRANTED,

@@ -85,7 +85,7 @@ public class MailingNotifications implements Chore {
                     Secrets.sha256(reader + " " + one.id() + " " + one.toldAt()),
                     organisation.value(),
                     letter,
-                    pace == Mailbox.Pace.DAILY);
+                    pace == Mailbox.Pace.DAILY || one.kind().equals(Notification.DAILY_ALERT));
         });
     }
 }

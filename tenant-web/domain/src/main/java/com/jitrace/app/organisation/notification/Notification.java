@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "notice")
 public class Notification {
+    /** The kind for an alert that can wait for the daily mail. */
+    public static final String DAILY_ALERT = "alert.daily";
+
     @Id
     @GeneratedValue(strategy = GenerationType.IDENTITY)
     private long id;
@@ -111,7 +114,7 @@ public class Notification {
     /** What it says, on a page or in a mail. */
     public String sentence(Texts texts) {
         String[] words = argument.split(" ", 2);
-        if (kind.equals("alert.raised")) {
+        if (kind.equals("alert.raised") || kind.equals(DAILY_ALERT)) {
             return texts.say("notice.alert.raised", texts.say("alert." + words[0] + ".title"), words[words.length - 1]);
         }
         String key = switch (kind) {

@@ -42,6 +42,15 @@ public class Notifying {
         accounts(organisation, accounts.having(organisation, roles), source, news);
     }
 
+    /** The same by mail only, about something that their pages show anyway. */
+    public void rolesByMail(OrganisationId organisation, Set<Role> roles, StoredEvent source, NewNotification news) {
+        store(
+                organisation,
+                List.of(""),
+                source,
+                nobody -> new Notification(nobody, news, clock.millis()).forColleagues(roles));
+    }
+
     public void send(OrganisationId organisation, StoredEvent event, Notifier.Message message) {
         StoredEvent source = message.hourlyTopic()
                 .map(topic -> topic + event.happenedAt() / Duration.ofHours(1).toMillis())

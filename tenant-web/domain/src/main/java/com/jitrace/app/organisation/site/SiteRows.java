@@ -84,4 +84,10 @@ public record SiteRows(Session session) {
                 row.getBoolean(9),
                 !row.getBoolean(10));
     }
+
+    /** A query for the countries of the organisation's own open sites, as one text with blanks between them. */
+    public static Sql ownCountries() {
+        return Sql.of(
+                "SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0");
+    }
 }

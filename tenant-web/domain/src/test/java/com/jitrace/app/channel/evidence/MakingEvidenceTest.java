@@ -62,6 +62,7 @@ class MakingEvidenceTest {
                         "Evidence in case " + id,
                         wine.shop().name(),
                         "Evident",
+                        "one validator keeps alone",
                         "Hamburg, Germany 15",
                         "The code was copied",
                         "Because " + MARKUP)

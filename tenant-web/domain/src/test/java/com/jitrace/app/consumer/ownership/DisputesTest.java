@@ -10,8 +10,10 @@ import com.jitrace.app.consumer.dispute.DecidingDisputes;
 import com.jitrace.app.consumer.dispute.DisputeCase;
 import com.jitrace.app.consumer.dispute.DisputeStep;
 import com.jitrace.app.consumer.dispute.DisputingRegistrations;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
@@ -32,6 +34,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Honest buyers meet copied labels, shop assistants and former owners. Each test has a bottle on a shelf in Hamburg. */
 class DisputesTest {
@@ -73,7 +77,28 @@ class DisputesTest {
         done(buyer.claimByReceipt(WINE.asShop(buyer::receiptCode)));
 
         assertThat(buyer.owns()).isTrue();
-        assertThat(wording().aboutTheSale()).contains("A shop’s recorded sale backs the registration.");
+        assertThat(wording().aboutTheSale())
+                .contains("A shop recorded a sale before this registration. That does not show who the buyer was.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRegistrationAfterACheckFromFarAwayAlertsTheBrand(boolean justSold) {
+        if (justSold) {
+            WINE.sell(bottle);
+        }
+        APPLICATION
+                .the(Verifying.class)
+                .check(
+                        Optional.empty(),
+                        cheat.code(),
+                        Optional.of("CN-SH"),
+                        new Visit("192.0.2.9", "Mozilla/5.0", true));
+        APPLICATION.deliverEvents();
+
+        done(cheat.claim());
+
+        assertThat(alerts(buyer)).containsExactly(AlertKind.FAR_CHECK_REGISTRATION);
     }
 
     @Test
@@ -84,6 +109,8 @@ class DisputesTest {
         assertThat(decide(id, DisputeStep.MARK)).as("a double click").isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         APPLICATION.settle();
         done(cheat.say(OwnersWord.Kind.STOLEN));
+
+        assertThat(wording().headline()).isEqualTo("Who owns this item is disputed.");
         assertThat(wording().notes())
                 .anyMatch(note -> note.startsWith("The brand disputes this registration and may void it"));
         assertThat(decide(id, DisputeStep.VOID)).isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());

@@ -12,6 +12,7 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.selection.Selection;
@@ -43,7 +44,7 @@ class RegisteredFarAwayTest {
     }
 
     private static Optional<RegisteredFarAway> registered(String place, boolean missing) {
-        ItemWay way = new ItemWay("dealer", true, "CN-YN", Set.of("CN-SC", "JP"), missing, false);
+        ItemWay way = new ItemWay("dealer", true, "CN-YN", Set.of("CN-SC", "JP"), missing, false, GoodsMark.NONE);
         return RegisteredFarAway.of(
                 new CheckedItem(BAGS.brand().id(), "7F3KQ", 1, "product", "", ItemState.RELEASED, 0, way), 0, place);
     }

@@ -153,7 +153,7 @@ class SimulatedLivesIT {
             }
             if (sighting.outside()) {
                 outside.add(sighting.item());
-                if (new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0)
+                if (new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0)
                         .isDiverted(Thresholds.DEFAULT)) {
                     return true;
                 }

@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -45,6 +46,9 @@ class VerdictRulesTest {
     private Optional<ProductData> sheet = Optional.empty();
     private List<ShownPart> inside = List.of();
     private String holder = "brand";
+    private GoodsMark goodsMark = GoodsMark.NONE;
+    private List<String> homes = List.of();
+    private boolean doubted;
     private boolean missing;
     private boolean retired;
     private long age;
@@ -76,6 +80,7 @@ class VerdictRulesTest {
     @Test
     void thePlaceWhereTheItemWasLastRecordedFits() {
         journey = List.of(step("release", "FR-GES"), step("receive", "DE-HH"));
+        heldIn("SE");
         assertThat(judge("DE-HH").state()).isEqualTo(State.MATCH);
         assertThat(judge("FR-GES").state()).isEqualTo(State.MISMATCH);
     }
@@ -85,7 +90,7 @@ class VerdictRulesTest {
         sellers = List.of(new CertifiedAuthorisation(
                 "a", "b", "c", List.of("sell"), List.of("*"), List.of("SE"), 0, Long.MAX_VALUE));
         assertThat(judge("SE-AB").state()).isEqualTo(State.MATCH);
-        assertThat(judge("US-NY").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("US-NY").state()).isEqualTo(State.OPEN);
     }
 
     @Test
@@ -94,7 +99,7 @@ class VerdictRulesTest {
         sheet = Optional.of(new ProductData(
                 "Red", "", Map.of(), List.of(), List.of(), List.of(new ProductData.Vendor("Shop", "JP-13", "", ""))));
         assertThat(judge("JP-13").state()).isEqualTo(State.MATCH);
-        assertThat(judge("US-NY").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("US-NY").state()).isEqualTo(State.OPEN);
     }
 
     @Test
@@ -132,7 +137,7 @@ class VerdictRulesTest {
         sheet = Optional.of(new ProductData(
                 "Red", "", Map.of(), List.of(), List.of(), List.of(new ProductData.Vendor("Shop", "CN", "", ""))));
         assertThat(judge("CN-BJ").state()).isEqualTo(State.MATCH);
-        assertThat(judge("JP-13").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("JP-13").state()).isEqualTo(State.OPEN);
 
         sellers = List.of(seller("sichuan", "CN-SC"));
         holder = "sichuan";
@@ -152,13 +157,13 @@ class VerdictRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ALERT, 1, NONE,            MATCH,    FITS history.quiet",
+        "ALERT, 1, NONE,            OPEN,     NOT_CHECKED history.often",
         "AMBER, 1, NONE,            REPEATED, DIFFERS history.repeated",
         "AMBER, 2, NONE,            REPEATED, DIFFERS history.second-claims",
         "RED,   2, NONE,            REPEATED, DIFFERS history.widespread",
         "NONE,  0, COPIED,          REPEATED, DIFFERS history.copied",
         "RED,   0, SHOWN_IN_PUBLIC, OPEN,     NOT_CHECKED history.public",
-        "ALERT, 0, EXPLAINED,       MATCH,    FITS history.explained",
+        "ALERT, 0, EXPLAINED,       OPEN,     NOT_CHECKED history.often",
         "AMBER, 0, EXPLAINED,       REPEATED, DIFFERS history.repeated"
     })
     void theHistoryFollowsTheLevelAndTheBrandsMark(
@@ -168,6 +173,46 @@ class VerdictRulesTest {
 
         assertThat(judge("FR-GES").state()).isEqualTo(state);
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo(reason);
+    }
+
+    @Test
+    void theBrandsOwnStockFitsInItsHomeMarket() {
+        sellers = List.of(seller("abroad", "ES"));
+        assertThat(judge("FR-IDF").state()).isEqualTo(State.MATCH);
+        journey = List.of(step("release", ""));
+        assertThat(judge("FR-IDF").state()).isEqualTo(State.OPEN);
+        homes = List.of("FR");
+        assertThat(judge("FR-IDF").state()).isEqualTo(State.MATCH);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ES-CT,ES-B,MATCH", "IT-MI,IT-25,MATCH", "ES,ES,MATCH", "ES-CT,ES-M,MISMATCH", "ES,FR,MISMATCH"})
+    void aTerritoryCoversItsProvinces(String territory, String place, State state) {
+        heldIn(territory);
+        assertThat(judge(place).state()).isEqualTo(state);
+    }
+
+    @Test
+    void nothingIsGreenAgainstACountAnAlertOrALoss() {
+        history = checked(9, CodeMark.NONE);
+        assertThat(judge("FR-GES").state()).isEqualTo(State.MATCH);
+        history = checked(10, CodeMark.NONE);
+        assertThat(judge("FR-GES").state()).isEqualTo(State.OPEN);
+        history = checked(10, CodeMark.EXPLAINED);
+        assertThat(judge("FR-GES").state()).isEqualTo(State.MATCH);
+        doubted = true;
+        assertThat(said("FR-GES", Question.HISTORY)).isEqualTo("NOT_CHECKED history.under-review");
+        goodsMark = GoodsMark.LOST;
+        assertThat(judge("FR-GES").state()).isEqualTo(State.MISMATCH);
+    }
+
+    private static History checked(int times, CodeMark mark) {
+        return new History(times, List.of(), "2026-10", WORN.sinceSale(), Score.ZERO, mark, 0);
+    }
+
+    private void heldIn(String territory) {
+        holder = "dealer";
+        sellers = List.of(seller(holder, territory));
     }
 
     private static CertifiedAuthorisation seller(String party, String... regions) {
@@ -213,6 +258,7 @@ class VerdictRulesTest {
 
     @Test
     void aWornOutCodeIsRepeatedForEveryReaderAndOnlyASaleOrAWrongPlaceComeBefore() {
+        heldIn("FR");
         history = WORN;
         assertThat(judge("").state()).isEqualTo(State.REPEATED);
         assertThat(judge("FR-GES").state()).isEqualTo(State.REPEATED);
@@ -277,9 +323,11 @@ class VerdictRulesTest {
                 inside,
                 sale,
                 recall,
-                territories.wayOf(state, journey, missing),
-                territories.markets(),
+                territories.wayOf(state, journey, missing, goodsMark),
+                territories.markets(homes),
                 history,
+                doubted,
+                "Gift set",
                 ItemLabel.NONE,
                 record);
         return VerdictRules.of(facts, Optional.of(region).filter(r -> !r.isEmpty()));

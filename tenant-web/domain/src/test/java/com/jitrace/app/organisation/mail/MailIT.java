@@ -4,6 +4,8 @@ import static com.jitrace.app.testing.TestPeople.PASSWORD;
 import static com.jitrace.app.testing.TestPeople.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.channel.inspection.InspectingSellers;
+import com.jitrace.app.channel.inspection.SellerVisit;
 import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.governance.Admission;
 import com.jitrace.app.governance.Applying;
@@ -134,6 +136,21 @@ class MailIT {
         APPLICATION.clock().move(Duration.ofDays(1));
         assertThat(inbox("eva@post.example")).hasSize(5);
         assertThat(last("eva@post.example").plain()).contains("first", "second").doesNotContain("unwanted");
+    }
+
+    @Test
+    void aMediumAlertComesWithTheDailyMail() {
+        reader("kim@post.example");
+        APPLICATION.as(
+                ADMIN,
+                () -> APPLICATION
+                        .the(InspectingSellers.class)
+                        .record(new SellerVisit(true, "A web shop", "", "", List.of(), "")));
+        assertThat(inbox("kim@post.example")).noneMatch(mail -> mail.plain().contains("Test purchase"));
+
+        APPLICATION.clock().move(Duration.ofDays(1));
+
+        assertThat(last("kim@post.example").plain()).contains("Alert: Test purchase");
     }
 
     @ParameterizedTest

@@ -154,7 +154,10 @@ public class DemoJourney {
         });
         done.untilFinal(cast.brand(), recall(recalled, persons));
         List<String[]> codes = exports.lines(ref, persons, done);
-        month.live(cast.brand(), codes.stream().map(row -> row[2]).toList(), done);
+        persons.as("brand-admin@demo", () -> {
+            month.live(cast.brand(), codes.stream().map(row -> row[2]).toList(), done);
+            return true;
+        });
         list(demo, codes, exports.lines(recalled, persons, done));
     }
 

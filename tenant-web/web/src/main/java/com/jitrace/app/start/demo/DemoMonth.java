@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A month of consumers' checks for the demo: mostly honest ones, a diverted delivery, a copied code, a refilled bottle and leaked labels. */
+/** A month of consumers' checks for the demo: mostly honest ones, two diverted deliveries, a copied code, a refilled bottle and leaked labels. */
 @ApplicationScoped
 class DemoMonth {
     /** The item whose code is copied. */
@@ -32,17 +32,20 @@ class DemoMonth {
     private final Verifying verifying;
     private final StoringChecks storing;
     private final Clock clock;
+    private final DemoSilentPartner silent;
 
     @Inject
-    DemoMonth(Verifying verifying, StoringChecks storing, Clock clock) {
+    DemoMonth(Verifying verifying, StoringChecks storing, Clock clock, DemoSilentPartner silent) {
+        this.silent = silent;
         this.verifying = verifying;
         this.storing = storing;
         this.clock = clock;
     }
 
-    /** @param codes those of the demo's first batch, of which the distributor has 200 and has sold ten */
+    /** @param codes those of the demo's first batch, of which the distributor has 200 and has sold ten; call it as the brand's administrator */
     void live(OrganisationId brand, List<String> codes, DemoJourney.ChainWait done) {
         done.until(() -> item(codes, REFILLED).saleLeaf() > 0);
+        silent.supply(brand, item(codes, 0).ref(), done);
         Month month = new Month(Duration.ofMillis(clock.millis()).toDays());
         for (int i = 0; i < 48; i++) {
             month.add(item(codes, 20 + i), i * 7 % DAYS, AT_HOME.get(i % AT_HOME.size()), 1 + i % 3);
@@ -55,6 +58,14 @@ class DemoMonth {
         }
         for (int i = 0; i < 4; i++) {
             month.add(item(codes, 960 + i), 12 + i, ABROAD.get(i), 1);
+        }
+        for (int i = 0; i < 56; i++) {
+            month.checks()
+                    .add(new Check(
+                            item(codes, DemoSilentPartner.FIRST_ITEM + 2 * i),
+                            month.today() - i % 20,
+                            new Addition.Reader(""),
+                            i < 25 ? "ES" : "PL"));
         }
         month.add(item(codes, REFILLED), 0, "DE-HH", 21);
         storing.store(

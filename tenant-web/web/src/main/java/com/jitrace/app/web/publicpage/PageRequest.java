@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import java.net.URLEncoder;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address of the code's page
  * @param origin public address of the service, without a trailing slash
- * @param region ISO 3166-2 region for the comparison
+ * @param region region or country for the comparison
  * @param city the text typed for a city
  * @param country ISO 3166-1 country whose regions are offered; "" shows the list of countries
  * @param compare step of the comparison, or its result
@@ -55,7 +56,9 @@ record PageRequest(
                 address,
                 origin,
                 language,
-                Optional.ofNullable(parameter.apply("region")).flatMap(Regions::code),
+                Optional.ofNullable(parameter.apply("region"))
+                        .flatMap(typed ->
+                                Regions.code(typed).or(() -> Optional.of(typed).filter(Countries::known))),
                 city,
                 Optional.ofNullable(parameter.apply("country")).map(code -> code.matches("[A-Z]{2}") ? code : ""),
                 Optional.ofNullable(parameter.apply("compare")).orElse(""),

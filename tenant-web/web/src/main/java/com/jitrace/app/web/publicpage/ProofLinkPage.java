@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.ownership.ShowingOwnership;
 import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.catalogue.Translation;
 import java.util.List;
@@ -14,7 +15,28 @@ public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, Str
     }
 
     public String colour() {
-        return warned() ? wording.colour() : wording.notes().isEmpty() ? "green" : "amber";
+        if (warned()) {
+            return wording.colour();
+        } else if (!wording.notes().isEmpty()) {
+            return "amber";
+        }
+        return wording.verdict().answerTo(Verdict.Question.HISTORY) == Verdict.Answer.FITS ? "green" : "blue";
+    }
+
+    public String label() {
+        return warned() ? wording.label() : say("own.title", "verdict.STOLEN.disputed.label");
+    }
+
+    public String headline() {
+        return warned() ? wording.headline() : say("own.head", "verdict.STOLEN.disputed.head");
+    }
+
+    public String advice() {
+        return warned() ? wording.advice() : say("own.clear", "own.disputed");
+    }
+
+    private String say(String usual, String disputed) {
+        return wording.text().say(wording.verdict().isDisputed() ? disputed : usual);
     }
 
     /** The numbers that the page of the item's own code shows too. */

@@ -34,8 +34,13 @@ public final class ReaderPlaceForm {
         if (asked.city().isEmpty() || asked.region().isPresent()) {
             return Optional.empty();
         }
-        if (found.isEmpty()) {
-            return Countries.named(typed()).map(asked::forCountry);
+        // a country, or a text like "Paris, France"
+        Optional<String> whole =
+                new TypedPlace(typed(), "").certain().filter(place -> Countries.known(place) || found.isEmpty());
+        if (whole.isPresent()) {
+            return whole.map(place -> Regions.of(place, asked.language()).isEmpty()
+                    ? asked.forRegion(place) + "#top"
+                    : asked.forCountry(place));
         }
         return new TypedPlace(typed(), "")
                 .certain()
@@ -111,6 +116,11 @@ public final class ReaderPlaceForm {
                 .filter(code -> !code.isEmpty())
                 .map(code -> Regions.of(code, asked.language()))
                 .orElse(List.of());
+    }
+
+    /** ISO 3166-1, or "". */
+    public String country() {
+        return asked.country().orElse("");
     }
 
     public String countryName() {

@@ -97,6 +97,11 @@ public final class ReportPage {
                 && report.contact().isEmpty();
     }
 
+    /** Who has the stored report, as a sentence. */
+    public String keeper() {
+        return text.say(report == null || report.productId().isEmpty() ? "report.kept-by-operators" : "report.kept");
+    }
+
     public boolean isErased() {
         return report != null && report.isErased();
     }

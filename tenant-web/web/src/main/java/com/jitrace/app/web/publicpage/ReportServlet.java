@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -110,7 +110,8 @@ public class ReportServlet extends HttpServlet {
         page.about(kind.get());
         page.type(text(request, "details"), text(request, "shop"), text(request, "region"), text(request, "city"));
         String region = text(request, "region");
-        if (!region.isEmpty() && Regions.read(region).isEmpty()) {
+        Optional<String> place = new TypedPlace(region, "").certain();
+        if (!region.isEmpty() && place.isEmpty()) {
             page.refuse(List.of("report.region-unknown"));
             response.setStatus(UNPROCESSABLE);
             show(request, response, page);
@@ -124,18 +125,10 @@ public class ReportServlet extends HttpServlet {
             return;
         }
         ReportWords words = new ReportWords(
-                kind.get(),
-                text(request, "details"),
-                text(request, "shop"),
-                Regions.read(region).orElse(""),
-                text(request, "city"));
+                kind.get(), text(request, "details"), text(request, "shop"), place.orElse(""), text(request, "city"));
         Language language = ItemServlet.chosen(request);
-        CapturingVerdicts.Fixed fixed = fixing.fix(
-                address.code().gtin(),
-                address.code().serial(),
-                Regions.read(region),
-                language,
-                ItemServlet.visit(request));
+        CapturingVerdicts.Fixed fixed =
+                fixing.fix(address.code().gtin(), address.code().serial(), place, language, ItemServlet.visit(request));
         Reporting.Outcome outcome;
         try {
             outcome = reporting.report(address.subject(fixed.seen()), words, photos(request), fixed.answered());

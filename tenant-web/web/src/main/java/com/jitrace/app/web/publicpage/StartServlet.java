@@ -1,9 +1,14 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.SecurityFilter;
+import com.jitrace.app.web.security.address.AnonymousRateLimits;
+import com.jitrace.app.web.security.address.ClientAddress;
+import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -17,20 +22,40 @@ import java.util.Optional;
 public class StartServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
+    /**
+     * What the page says in place of a verdict.
+     *
+     * @param report the address of the form for it
+     * @param record the address of the code's page, or ""
+     */
+    public record Remark(String colour, String headline, String advice, String report, String record) {}
+
+    private final transient ForeignLinks foreignLinks;
+    private final transient AnonymousRateLimits rateLimits;
+
+    @Inject
+    public StartServlet(ForeignLinks foreignLinks, AnonymousRateLimits rateLimits) {
+        this.foreignLinks = foreignLinks;
+        this.rateLimits = rateLimits;
+    }
+
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         Language language = ItemServlet.chosen(request);
         String typed =
                 Optional.ofNullable(request.getParameter("code")).orElse("").trim();
-        if (!typed.isEmpty()) {
+        Texts text = Texts.in(language);
+        Optional<Remark> remark = foreignLink(typed, request, text).or(() -> barcode(typed, text));
+        if (!typed.isEmpty() && remark.isEmpty()) {
             String path = Address.ofTyped(typed).orElseGet(() -> noCode(typed)).path();
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader(
                     "Location", request.getParameter("lang") == null ? path : path + "?lang=" + language.tag());
             return;
         }
-        request.setAttribute("text", Texts.in(language));
+        request.setAttribute("text", text);
+        remark.ifPresent(said -> request.setAttribute("remark", said));
         request.setAttribute(
                 "brand",
                 BrandDomainFilter.domainOf(request)
@@ -41,6 +66,40 @@ public class StartServlet extends HttpServlet {
         response.setHeader("Content-Language", language.tag());
         response.setHeader("Vary", "Accept-Language");
         request.getRequestDispatcher("/WEB-INF/consumer/start.xhtml").forward(request, response);
+    }
+
+    private Optional<Remark> foreignLink(String typed, HttpServletRequest request, Texts text) {
+        Optional<Address> code = Address.ofTyped(typed);
+        return foreignLinks
+                .examine(
+                        typed,
+                        request.getServerName(),
+                        text.language(),
+                        () -> rateLimits.report(ClientAddress.of(request)) == 0)
+                .map(link -> new Remark(
+                        "amber",
+                        text.say("start.foreign.head", link.host()),
+                        text.say("start.foreign.text")
+                                + (link.reported() ? " " + text.say("start.foreign.reported") : ""),
+                        report(code.orElseGet(() -> noCode(link.host())), ReportKind.FOREIGN_LINK, text),
+                        code.map(known -> known.path() + "?lang="
+                                        + text.language().tag())
+                                .orElse("")));
+    }
+
+    private static Optional<Remark> barcode(String typed, Texts text) {
+        return Gtin.read(typed.replace(" ", ""))
+                .map(gtin -> new Remark(
+                        "grey",
+                        text.say("start.barcode.head"),
+                        text.say("start.barcode.text"),
+                        report(new Address(Optional.of(gtin.value()), "-"), ReportKind.CODE_MISSING, text),
+                        ""));
+    }
+
+    private static String report(Address code, ReportKind kind, Texts text) {
+        return "/report" + code.path() + "?kind=" + kind + "&lang="
+                + text.language().tag();
     }
 
     /** An address for text that is no code, whose page explains the error. */

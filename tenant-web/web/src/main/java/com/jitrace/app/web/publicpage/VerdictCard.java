@@ -23,6 +23,10 @@ public final class VerdictCard {
         return String.join(" ", wording.aboutTheSale());
     }
 
+    public String earlierChecks() {
+        return wording.earlierChecks().orElse("");
+    }
+
     /** Whether the main button leads to a report. After a recall, the brand's own instruction is the next step. */
     public boolean isWarning() {
         return Set.of("red", "amber").contains(wording.colour())

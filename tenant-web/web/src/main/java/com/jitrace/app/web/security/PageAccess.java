@@ -80,6 +80,7 @@ public final class PageAccess {
             Map.entry(
                     "/console/steps.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/thresholds.xhtml", Set.of(Role.BRAND_ADMIN)),
+            Map.entry("/console/marks.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER)),
             Map.entry("/console/alerts.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR)),
             Map.entry("/console/preview", BRAND),
             Map.entry("/console/reports.xhtml", REPORTS),

@@ -37,9 +37,9 @@ class ItemPageTest {
                 "此码由Helan Estate发行，商品已正常出厂。没有售出或召回记录。请对照下方照片和特征查看实物。");
         assertSays(
                 State.SOLD,
-                "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. If offered as new, do not buy. "
-                        + "If second-hand, ask the seller for a proof link.",
-                "记录显示已售出：2026年10月5日，法国法兰西岛Paris。若作为新品出售，请勿购买；若为二手，请向卖家索取所有权证明链接。");
+                "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. That is right if you bought it then, or got it as a present. "
+                        + "If it is on offer as new, ask the seller why.",
+                "记录显示已售出：2026年10月5日，法国法兰西岛Paris。如果是您当时购买或获赠的，这是正常的。如果它仍被当作新品出售，请向卖家询问原因。");
         assertSays(
                 State.RECALLED,
                 "Recalled: stop using this product. Lot L-19: The cork leaks. Bring the bottle back.",
@@ -77,12 +77,13 @@ class ItemPageTest {
     }
 
     @Test
-    void aMismatchSaysWhatDoesNotFit() {
-        List<Reason> part = List.of(new Reason(Question.STATUS, Answer.DIFFERS, "status.consumed", ""));
+    void aPartSaysWhatItBelongsTo() {
+        List<Reason> part = List.of(new Reason(Question.STATUS, Answer.DIFFERS, "status.consumed", "Gift set"));
         ItemPage page = page(verdict(State.MISMATCH, "Helan Estate", IN_PARIS, part), Language.ENGLISH);
         assertThat(page.headline() + " " + page.advice())
-                .isEqualTo("Do not rely on this code yet. The code is registered, but it is recorded as a part of "
-                        + "another product. It may have been copied from another item.");
+                .isEqualTo(
+                        "Registered by Helan Estate, as part of Gift set. That is right if it came with that product. "
+                                + "If it is offered alone as new, ask the seller why.");
     }
 
     @Test
@@ -175,6 +176,9 @@ class ItemPageTest {
         assertThat(page(sold("2026-08-21"), Language.ENGLISH).headline())
                 .as("after 30 days it is rather offered again")
                 .startsWith("Recorded as sold on August 21, 2026");
+        assertThat(page(sold("2026-08-12"), Language.ENGLISH).colour())
+                .as("a first check 40 days after the sale")
+                .isEqualTo("blue");
     }
 
     private static Verdict sold(String day) {

@@ -65,8 +65,8 @@ class VerdictCausesIT {
         assertSays(
                 address(wine, 0) + "region=US-NY&",
                 "MISMATCH",
-                "it was not meant for New York, United States",
-                "此码与记录不符");
+                "not meant for sale in New York, United States",
+                "但商品并非供");
     }
 
     @Test

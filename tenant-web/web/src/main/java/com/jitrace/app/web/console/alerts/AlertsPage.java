@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -39,11 +40,14 @@ public class AlertsPage {
 
         public String icon() {
             return switch (alert.finding().kind()) {
-                case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, UNRELEASED_REGISTRATION -> "twin";
-                case DIVERSION, REFUSED_ATTEMPT, FOREIGN_RETURN, ENDED_PARTNER -> "turn";
-                case NOT_ARRIVED, LATE_SHIPMENT, MISSING_GOODS_CHECKED -> "truck";
+                case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, FAR_CHECK_REGISTRATION, UNRELEASED_REGISTRATION ->
+                    "twin";
+                case DIVERSION, SALES_ABROAD, REFUSED_ATTEMPT, FOREIGN_RETURN, ENDED_PARTNER -> "turn";
+                case NOT_ARRIVED, LATE_SHIPMENT, MISSING_GOODS_CHECKED, LOST_GOODS_CHECKED, LOST_GOODS_RECORDED ->
+                    "truck";
                 case UNRELEASED_GOODS_CHECKED, CANCELLED_GOODS_CHECKED -> "code";
                 case CONSUMER_REPORT -> "say";
+                case TEST_PURCHASE, SHOP_VISIT -> "find";
             };
         }
     }
@@ -56,9 +60,11 @@ public class AlertsPage {
     private @Nullable ListPage<AlertLine> page;
     private @Nullable List<AlertLine> first;
     private ListingAlerts.@Nullable OpenAlerts open;
+    private final WebSettings settings;
 
     @Inject
-    AlertsPage(ListingAlerts listing, Accounts accounts, Here here, Shell shell) {
+    AlertsPage(ListingAlerts listing, Accounts accounts, Here here, Shell shell, WebSettings settings) {
+        this.settings = settings;
         this.listing = listing;
         this.accounts = accounts;
         this.here = here;
@@ -67,18 +73,26 @@ public class AlertsPage {
 
     public ListPage<AlertLine> page() {
         if (page == null) {
-            AlertFilter filter = new AlertFilter(
-                    !isDecided(),
-                    Stream.of(AlertKind.values())
-                            .filter(kind -> kind.name().equals(here.text("kind")))
-                            .findFirst(),
-                    here.text("partner"),
-                    here.choice("with", AlertFilter.Assignee.ANYONE),
-                    here.text("q"),
-                    here.choice("sort", isDecided() ? AlertFilter.Order.NEWEST : AlertFilter.Order.STRONGEST));
-            page = listing.page(filter, here.pageNumber()).map(this::line);
+            page = listing.page(filter(), here.pageNumber()).map(this::line);
         }
         return page;
+    }
+
+    AlertFilter filter() {
+        return new AlertFilter(
+                !isDecided(),
+                Stream.of(AlertKind.values())
+                        .filter(kind -> kind.name().equals(here.text("kind")))
+                        .findFirst(),
+                here.text("partner"),
+                here.choice("with", AlertFilter.Assignee.ANYONE),
+                here.text("q"),
+                here.choice("sort", isDecided() ? AlertFilter.Order.NEWEST : AlertFilter.Order.STRONGEST));
+    }
+
+    /** Whether the installation has no way to guess where a check comes from. */
+    public boolean isWithoutPlaces() {
+        return settings.regions().isEmpty();
     }
 
     public boolean isDecided() {

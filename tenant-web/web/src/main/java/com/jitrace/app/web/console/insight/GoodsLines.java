@@ -36,7 +36,7 @@ public class GoodsLines {
     /**
      * A row in words.
      *
-     * @param state issued, released, incoming, way, late, sold or another status
+     * @param state issued, released, incoming, way, late, delivered, sold or another status
      * @param acts what can be recorded next, the likeliest first; separated by blanks
      * @param units the cases and pallets in which the goods arrive, in words, or ""
      */
@@ -65,6 +65,8 @@ public class GoodsLines {
     private static String state(GoodsRow row) {
         if (!row.group().isOnTheWay()) {
             return row.group().status();
+        } else if (row.delivered()) {
+            return "delivered";
         }
         return row.late() ? "late" : row.movable() ? "incoming" : "way";
     }

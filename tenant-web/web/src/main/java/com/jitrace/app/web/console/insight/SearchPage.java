@@ -58,6 +58,7 @@ public class SearchPage {
                 first("item?code=" + id, "trace?way=back&of=" + id).or(() -> Optional.of("/verify?code=" + id));
             case UNIT -> first("item?code=" + id);
             case ORDER -> first("codes?batch=" + id, "goods?q=" + id, "trace?way=forward&of=" + id);
+            case DESPATCH -> first("despatches?id=" + id);
             case LOT -> first("trace?way=forward&of=" + id);
             case PRODUCT -> first("product?id=" + id, "goods?product=" + id);
             case PARTNER -> first("partners?q=" + here.encoded(hit.title()), "goods?with=" + id);

@@ -96,6 +96,7 @@ final class Menu {
                                 "bell",
                                 "alerts",
                                 "reports",
+                                "marks",
                                 "recalls",
                                 "quality",
                                 "recoveries",

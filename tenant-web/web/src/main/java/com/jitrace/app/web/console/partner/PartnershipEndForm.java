@@ -37,7 +37,7 @@ public class PartnershipEndForm {
 
     @PostConstruct
     void begin() {
-        to = items() > 0 ? ownParty() : "";
+        to = items() > 0 && !isSilent() ? ownParty() : "";
     }
 
     /** The partner, and those below it. */
@@ -50,6 +50,12 @@ public class PartnershipEndForm {
 
     public long items() {
         return concerned().stream().mapToLong(ListingTiers.TierRow::items).sum();
+    }
+
+    /** The record has all that was ever sent to such a partner as its stock. */
+    public boolean isSilent() {
+        return concerned().stream()
+                .anyMatch(row -> row.items() > 0 && row.receipts() != ListingTiers.Receipts.RECORDED);
     }
 
     public String ownParty() {

@@ -57,6 +57,9 @@ public class TiersPage {
                                 .map(one -> shell.say("tiers.below", one.name()))
                                 .findFirst()
                                 .orElse(""),
+                        row.receipts() == ListingTiers.Receipts.RECORDED
+                                ? ""
+                                : shell.say("tiers.receipts." + row.receipts()),
                         row.admitsOthers() ? shell.say("tiers.admits-short") : "")
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));

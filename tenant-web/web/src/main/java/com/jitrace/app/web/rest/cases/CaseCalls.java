@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads what requests about cases have in common, and turns an outcome into its problem. */
-final class CaseCalls {
+public final class CaseCalls {
     private CaseCalls() {}
 
     /** The number of an alert in a path. */
-    static long id(String digits) {
+    public static long id(String digits) {
         if (!digits.matches("[0-9]{1,18}")) {
             throw Requests.notFound();
         }
         return Long.parseLong(digits);
     }
 
-    static <E extends Enum<E>> E constant(Class<E> type, String field, String name) {
+    public static <E extends Enum<E>> E constant(Class<E> type, String field, String name) {
         return Stream.of(type.getEnumConstants())
                 .filter(one -> one.name().equals(name))
                 .findFirst()

@@ -29,7 +29,12 @@ public record CaseItemRange(
         List<String> places,
 
         @Schema(description = "Regions guessed from network addresses")
-        List<String> guessedPlaces) {
+        List<String> guessedPlaces,
+
+        @Schema(description = "The order number of that shipment")
+        Optional<String> order,
+
+        @Schema(description = "Its despatch number") Optional<String> despatch) {
     static CaseItemRange of(ItemLine line) {
         return new CaseItemRange(
                 line.items().ref(),
@@ -41,7 +46,9 @@ public record CaseItemRange(
                 line.shipment().sender(),
                 line.holder(),
                 regions(line, false),
-                regions(line, true));
+                regions(line, true),
+                Optional.of(line.shipment().order()).filter(number -> !number.isEmpty()),
+                Optional.of(line.shipment().despatch()).filter(number -> !number.isEmpty()));
     }
 
     private static List<String> regions(ItemLine line, boolean guessed) {

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.AnswerLanguage;
@@ -55,6 +57,9 @@ public class CitiesResource {
                 .forEach(city ->
                         byRegion.putIfAbsent(city.region(), NamedPlace.of(city.name(), city.region(), language)));
         Regions.named(name).forEach(region -> byRegion.putIfAbsent(region, NamedPlace.of("", region, language)));
+        Countries.named(name)
+                .map(Areas::onChain)
+                .ifPresent(country -> byRegion.put(country, NamedPlace.of("", country, language)));
         return List.copyOf(byRegion.values());
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Countries;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.HasAlternatives;
@@ -77,7 +78,9 @@ public class ItemsResource {
     public Response verdict(
             @BeanParam ItemAddress address,
             @QueryParam("region")
-                    @Parameter(description = "An ISO 3166-2 code like DE-HH; adds the check of the place")
+                    @Parameter(
+                            description =
+                                    "An ISO 3166-2 code like DE-HH, or a country like DE; adds the check of the place")
                     @Nullable
                     String region,
             @QueryParam("lang") @Parameter(description = "zh-CN for a headline in Chinese") @Nullable String language,
@@ -125,7 +128,7 @@ public class ItemsResource {
     private Response answer(
             ItemAddress address, Optional<String> region, Optional<String> language, UnaryOperator<Visit> tapping) {
         address.refuseMalformedGtin();
-        if (region.isPresent() && !region.get().matches(REGION)) {
+        if (region.isPresent() && !region.get().matches(REGION) && !Countries.known(region.get())) {
             throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
         }
         ProvableVerdict answer = verifying.checkToProve(

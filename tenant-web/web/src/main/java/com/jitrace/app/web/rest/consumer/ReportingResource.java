@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.Answers;
@@ -87,7 +87,8 @@ public class ReportingResource {
         ReportKind kind = ReportKind.named(request.kind())
                 .orElseThrow(() -> Requests.refuse("KIND", "The kind is one of " + List.of(ReportKind.values()) + "."));
         String region = request.region().orElse("");
-        if (!region.isBlank() && Regions.read(region).isEmpty()) {
+        Optional<String> place = new TypedPlace(region, "").certain();
+        if (!region.isBlank() && place.isEmpty()) {
             throw Requests.refuse(
                     "REGION", "The region must be an ISO 3166-2 code like DE-HH, or the name of one region.");
         }
@@ -99,14 +100,14 @@ public class ReportingResource {
         String gtin = address.gtin();
         String serial = address.serial();
         Language language = request.language().flatMap(Language::named).orElse(Language.ENGLISH);
-        CapturingVerdicts.Fixed fixed = fixing.fix(Optional.of(gtin), serial, Regions.read(region), language);
+        CapturingVerdicts.Fixed fixed = fixing.fix(Optional.of(gtin), serial, place, language);
         Reporting.Outcome outcome = reporting.report(
                 new ProblemReport.Subject(gtin, serial, fixed.seen()),
                 new ReportWords(
                         kind,
                         request.details().orElse(""),
                         request.shop().orElse(""),
-                        Regions.read(region).orElse(""),
+                        place.orElse(""),
                         request.city().orElse("")),
                 List.of(),
                 fixed.answered());

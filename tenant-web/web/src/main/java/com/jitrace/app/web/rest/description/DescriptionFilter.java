@@ -53,6 +53,7 @@ public final class DescriptionFilter implements OASFilter {
             Map.entry("consumer", "Consumers and owners"),
             Map.entry("care", "After sales"),
             Map.entry("cases", "Cases"),
+            Map.entry("market", "Deliveries, lost goods and visits"),
             Map.entry("work", "Work"),
             Map.entry("webhook", "Webhooks"),
             Map.entry("ownkey", "Own key"),

@@ -33,7 +33,10 @@ public class WorkResource {
             @Schema(description = "To whom the caller can ship")
             List<Receiver> receivers,
 
-            Optional<List<StepsResource.OfferedStepAnswer>> steps) {}
+            Optional<List<StepsResource.OfferedStepAnswer>> steps,
+
+            @Schema(description = "Present if the caller may record shop visits")
+            Optional<Boolean> visits) {}
 
     public record Receiver(String party, String name) {}
 
@@ -57,6 +60,7 @@ public class WorkResource {
                 partners.addressees(who.organisation()).stream()
                         .map(one -> new Receiver(one.party(), one.name()))
                         .toList(),
-                Answers.unlessEmpty(StepsResource.OfferedStepAnswer.all(steps, language.chosen())));
+                Answers.unlessEmpty(StepsResource.OfferedStepAnswer.all(steps, language.chosen())),
+                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)));
     }
 }

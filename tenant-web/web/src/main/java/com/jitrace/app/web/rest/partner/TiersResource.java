@@ -67,7 +67,7 @@ public class TiersResource {
     public record AdmissionRequest(
             Optional<String> name,
 
-            @Schema(description = "The sign-in name of its first account")
+            @Schema(description = "The sign-in name of its first account; none for a partner that will record nothing")
             Optional<String> login,
 
             @Schema(description = "The reference of an existing organisation")

@@ -2,6 +2,8 @@ package com.jitrace.app.web.security.address;
 
 import com.jitrace.app.geo.AddressDatabase;
 import com.jitrace.app.geo.AddressPlace;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Regions;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +15,7 @@ import java.util.function.Supplier;
 /**
  * What the operator has named for guessing a client's region.
  *
- * @param headers none; one with a code like CN-GD; or one with the country and one with its region
+ * @param headers none; one with a code like CN-GD or CN; or one with the country and one with its region
  */
 public record RegionSources(List<String> headers, Optional<AddressDatabase> database) {
     private static final String GUESS = "jitrace.region-guess";
@@ -50,10 +52,22 @@ public record RegionSources(List<String> headers, Optional<AddressDatabase> data
 
     /** Prepares {@link #guess} for a request whose {@link ClientAddress} is known. */
     public void attach(HttpServletRequest request, TrustedProxies proxies) {
-        request.setAttribute(GUESS, new Guess(() -> named(request, proxies).or(() -> lookedUp(request))));
+        request.setAttribute(GUESS, new Guess(() -> best(request, proxies)));
     }
 
-    /** The ISO 3166-2 region from which the request seems to come, or "". */
+    public boolean isEmpty() {
+        return headers.isEmpty() && database.isEmpty();
+    }
+
+    /** The file may know the region within the proxy's country. */
+    private Optional<String> best(HttpServletRequest request, TrustedProxies proxies) {
+        Optional<String> named = named(request, proxies);
+        return named.filter(Regions::known)
+                .or(() -> lookedUp(request).filter(place -> Areas.contains(named.orElse("*"), place)))
+                .or(() -> named);
+    }
+
+    /** The region or country from which the request seems to come, or "". */
     public static String guess(HttpServletRequest request) {
         return request.getAttribute(GUESS) instanceof Guess guess
                 ? guess.region().get().orElse("")

@@ -141,6 +141,9 @@ class AlertsIT {
 
     @Test
     void aShipmentIsAlertedWhileItIsLate() {
+        Batch earlier = BRAND.released(product, 1);
+        SOUTH.expects(earlier.all());
+        SOUTH.distributor.record("receipts", earlier.all().in(GUANGDONG));
         Batch bottles = BRAND.released(product, 5);
         SOUTH.expects(bottles.all());
         review();
@@ -193,7 +196,7 @@ class AlertsIT {
     }
 
     @Test
-    void guessedPlacesRaiseOnlyAWeakAlert() {
+    void guessedProvincesRaiseOnlyAWeakAlert() {
         Batch bottles = atWest(20);
 
         IntStream.range(0, 14).forEach(i -> check(bottles, i, "", phone().withGuess(GUANGDONG)));

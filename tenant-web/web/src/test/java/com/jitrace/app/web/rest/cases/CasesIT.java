@@ -131,6 +131,9 @@ class CasesIT {
 
     @Test
     void alertsAboutDeliveriesAndLabelsListTheirItems() {
+        Batch earlier = BRAND.released(product, 1);
+        SOUTH.expects(earlier.all());
+        SOUTH.distributor.record("receipts", earlier.all().in("CN-GD"));
         Batch bottles = BRAND.released(product, 6);
         SOUTH.expects(bottles.all());
         APPLICATION.clock().move(Duration.ofDays(3));

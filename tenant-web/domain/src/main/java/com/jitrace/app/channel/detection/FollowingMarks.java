@@ -1,0 +1,87 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.goods.mark.GoodsMarked;
+import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Judges earlier checks again when the brand has marked goods: stolen goods abroad are no diversion by their receiver, and a tester is no copy. */
+@ApplicationScoped
+class FollowingMarks implements Subscriber {
+    private final Databases databases;
+    private final RaisingAlerts raising;
+
+    @Inject
+    FollowingMarks(Databases databases, RaisingAlerts raising) {
+        this.databases = databases;
+        this.raising = raising;
+    }
+
+    @Override
+    public String name() {
+        return "marked-goods";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(GoodsMarked.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        return databases.of(organisation, session -> {
+            Sightings lost = new Sightings(session, Sightings.among(GoodsMarks.lostItems())).with(Concern.OUTSIDE);
+            Sightings testers = Sightings.ofTesters(session).with(Concern.OUTSIDE);
+            List<Sightings.PartnerLot> lots =
+                    Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
+            lost.changeTo(Concern.LOST);
+            testers.delete();
+            judgeAgain(new Diversions(session, Thresholds.of(session), event.happenedAt()), lots);
+
+            raising.replace(session, AlertKind.LOST_GOODS_CHECKED, new LossFindings(session).checked());
+            raising.replace(session, AlertKind.LOST_GOODS_RECORDED, new LossFindings(session).recorded());
+            new Alerts(session)
+                    .open(Sql.of(
+                            "a.kind IN (?) AND ?",
+                            List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                            GoodsMarks.isTester("a")))
+                    .forEach(alert -> raising.end(
+                            session, alert.finding().kind(), alert.finding().subject()));
+            return Result.DONE;
+        });
+    }
+
+    private void judgeAgain(Diversions diversions, List<Sightings.PartnerLot> lots) {
+        Session session = diversions.session();
+        List<String> subjects = lots.stream()
+                .flatMap(lot -> Stream.of(lot.holder(), SightingFindings.subject(lot)))
+                .toList();
+        for (Alert alert : new Alerts(session)
+                .open(Sql.of("a.kind = ? AND a.subject IN (?)", AlertKind.DIVERSION.name(), subjects))) {
+            diversions
+                    .again(alert.finding())
+                    .ifPresentOrElse(
+                            finding -> raising.raise(session, finding),
+                            () -> raising.end(
+                                    session,
+                                    AlertKind.DIVERSION,
+                                    alert.finding().subject()));
+        }
+    }
+}

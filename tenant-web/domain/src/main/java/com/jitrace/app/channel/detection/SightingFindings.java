@@ -1,0 +1,43 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.scananalysis.Sightings;
+import java.util.List;
+
+/** Makes findings of sightings. */
+final class SightingFindings {
+    private static final int STRONG_FROM_ITEMS = 20;
+
+    private SightingFindings() {}
+
+    static AlertFinding.Extent extent(Sightings sightings) {
+        Sightings.Sum sum = sightings.sum();
+        return new AlertFinding.Extent(sum.items(), sum.times(), sightings.places(AlertFinding.PLACES_MAX));
+    }
+
+    static Strength bySize(int items) {
+        return items >= STRONG_FROM_ITEMS ? Strength.STRONG : Strength.MEDIUM;
+    }
+
+    static String subject(Sightings.PartnerLot lot) {
+        return String.join(" ", lot.holder(), lot.productId(), lot.ref(), lot.lot());
+    }
+
+    static AlertFinding ofLot(
+            AlertKind kind,
+            Sightings.PartnerLot lot,
+            Strength strength,
+            AlertFinding.Extent extent,
+            List<AlertFinding.Reason> reasons) {
+        return new AlertFinding(
+                kind,
+                subject(lot),
+                strength,
+                lot.holder(),
+                new AlertFinding.Goods(lot.productId(), lot.lot(), lot.ref(), -1),
+                extent,
+                reasons);
+    }
+}

@@ -1,0 +1,163 @@
+package com.jitrace.app.channel.inspection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.channel.casefacts.VisitedItems;
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseLog;
+import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.verification.ProvableVerdict;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks up codes for a person of the brand without counting a check, and keeps a visit as a case. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class InspectingSellers {
+    private static final int QUOTED_CODES_MAX = 10;
+    private static final int QUOTED_CHARACTERS_MAX = 120;
+
+    public sealed interface Outcome {}
+
+    public record Opened(long alert) implements Outcome {}
+
+    /** @param key of the text that says what to correct */
+    public record NotOpened(String key) implements Outcome {}
+
+    private final UnitOfWork unitOfWork;
+    private final Verifying verifying;
+    private final CodeLookup codeLookup;
+    private final RaisingAlerts raising;
+
+    @Inject
+    InspectingSellers(UnitOfWork unitOfWork, Verifying verifying, CodeLookup codeLookup, RaisingAlerts raising) {
+        this.unitOfWork = unitOfWork;
+        this.verifying = verifying;
+        this.codeLookup = codeLookup;
+        this.raising = raising;
+    }
+
+    /** @param place a region or country, or "" */
+    public ShelfItem lookUp(String scanned, String place) {
+        return LabelText.code(scanned)
+                .filter(code -> unitOfWork
+                        .inOwnDatabase(session ->
+                                codeLookup.locate(session, unitOfWork.user().organisation(), code))
+                        .isPresent())
+                .map(code -> known(scanned, verifying.look(code.value()), Areas.fromChain(place)))
+                .orElseGet(() ->
+                        new ShelfItem(scanned, ShelfItem.Sign.NOT_ISSUED, "", Optional.empty(), Optional.empty()));
+    }
+
+    private ShelfItem known(String scanned, ProvableVerdict answer, String place) {
+        CheckedItem item = answer.checked()
+                .orElseThrow(() -> new IllegalStateException(
+                        "an issued code got the verdict " + answer.verdict().state()));
+        return new ShelfItem(
+                scanned,
+                ShelfItem.sign(answer.verdict(), item, place),
+                answer.verdict().product().map(ProductData::name).orElse(""),
+                Optional.of(item),
+                Optional.of(unitOfWork.inOwnDatabase(session -> new VisitedItems(session).line(item))));
+    }
+
+    /** Opens a case, and gives it to the signed-in person. */
+    public Outcome record(SellerVisit visit) {
+        Optional<String> fault = visit.fault();
+        if (fault.isPresent()) {
+            return new NotOpened(fault.get());
+        }
+        // a link and its typed code are one item
+        Map<Object, ShelfItem> shelf = new LinkedHashMap<>();
+        for (String code : visit.codes()) {
+            ShelfItem one = lookUp(code, visit.place());
+            shelf.putIfAbsent(one.line().<Object>map(ItemLine::items).orElse(code), one);
+        }
+        AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
+        return new Opened(unitOfWork.inOwnDatabase(session -> {
+            long id = raising.raise(session, finding).orElseThrow().id();
+            new Alerts(session).assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            new VisitedItems(session).add(id, items(shelf.values().stream()));
+            items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
+                    .forEach(item -> new Alerts(session).addCode(id, item.ref(), item.index()));
+            if (!visit.words().isEmpty()) {
+                new CaseLog(session, id)
+                        .add(new CaseEntry(
+                                CaseStep.NOTE, unitOfWork.user().displayName(), "", visit.words(), unitOfWork.now()));
+            }
+            return id;
+        }));
+    }
+
+    /** It names the partner that had the most of the suspect items, or else of all. */
+    private AlertFinding finding(SellerVisit visit, List<ShelfItem> shelf) {
+        boolean suspect = shelf.stream().anyMatch(ShelfItem::isSuspect);
+        String partner = items(shelf.stream().filter(one -> one.isSuspect() == suspect)).stream()
+                .map(CheckedItem::way)
+                .filter(way -> way.withPartner() && !way.isGone())
+                .collect(Collectors.groupingBy(ItemWay::holder, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse("");
+        List<String> products = items(shelf.stream()).stream()
+                .map(CheckedItem::productId)
+                .distinct()
+                .toList();
+        return new AlertFinding(
+                visit.bought() ? AlertKind.TEST_PURCHASE : AlertKind.SHOP_VISIT,
+                unitOfWork.newId() + " " + visit.seller(),
+                suspect || visit.bought() ? Strength.MEDIUM : Strength.WEAK,
+                partner,
+                products.size() == 1
+                        ? new AlertFinding.Goods(products.getFirst(), "", "", -1)
+                        : AlertFinding.Goods.MIXED,
+                new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.place())),
+                reasons(visit, shelf));
+    }
+
+    private List<AlertFinding.Reason> reasons(SellerVisit visit, List<ShelfItem> shelf) {
+        List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
+                new AlertFinding.Reason("seller", visit.seller() + (visit.city().isEmpty() ? "" : ", " + visit.city())),
+                new AlertFinding.Reason("visited-by", unitOfWork.user().displayName())));
+        shelf.stream()
+                .collect(Collectors.groupingBy(ShelfItem::sign, TreeMap::new, Collectors.counting()))
+                .forEach((sign, count) -> reasons.add(new AlertFinding.Reason(
+                        "shelf-" + sign.name().toLowerCase(Locale.ROOT).replace('_', '-'), count)));
+        shelf.stream()
+                .filter(one -> one.item().isEmpty())
+                .limit(QUOTED_CODES_MAX)
+                .map(ShelfItem::scanned)
+                .forEach(text -> reasons.add(new AlertFinding.Reason(
+                        "unknown-label", text.substring(0, Math.min(text.length(), QUOTED_CHARACTERS_MAX)))));
+        return reasons;
+    }
+
+    private static List<CheckedItem> items(Stream<ShelfItem> some) {
+        return some.flatMap(one -> one.item().stream()).toList();
+    }
+}

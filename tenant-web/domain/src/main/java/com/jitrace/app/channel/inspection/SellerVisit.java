@@ -1,0 +1,42 @@
+package com.jitrace.app.channel.inspection;
+
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.geo.Areas;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A test purchase or a look at a seller's shelf.
+ *
+ * @param bought whether it is a test purchase
+ * @param seller its name, or the address of its listing
+ * @param place a region or country, or ""
+ * @param city or ""
+ * @param codes as they were scanned or typed; none if they were removed
+ * @param words a note, or ""
+ */
+public record SellerVisit(boolean bought, String seller, String place, String city, List<String> codes, String words) {
+    public static final int SELLER_CHARACTERS_MAX = 120;
+    public static final int CODES_MAX = 200;
+
+    public SellerVisit {
+        seller = seller.strip();
+        place = Areas.fromChain(place);
+        codes = codes.stream()
+                .map(String::strip)
+                .filter(code -> !code.isEmpty())
+                .distinct()
+                .toList();
+        words = words.strip();
+    }
+
+    /** The key of the text that says what to correct. */
+    Optional<String> fault() {
+        if (seller.isEmpty() || seller.length() > SELLER_CHARACTERS_MAX) {
+            return Optional.of("visit.seller-bad");
+        } else if (codes.size() > CODES_MAX) {
+            return Optional.of("visit.too-many");
+        }
+        return words.length() > CaseEntry.WORDS_CHARACTERS_MAX ? Optional.of("visit.words-long") : Optional.empty();
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.channel.inspection;
+
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.Texts;
+import java.util.Optional;
+
+/**
+ * What the record says of a code that a seller offers.
+ *
+ * @param item empty unless the brand issued the code
+ * @param line its holder and shipment
+ */
+public record ShelfItem(
+        String scanned, Sign sign, String product, Optional<CheckedItem> item, Optional<ItemLine> line) {
+    /** The gravest thing that is known. The REST API uses the names; the key of the text is {@code visit.sign.<name>}. */
+    public enum Sign {
+        FITS,
+        NOT_ISSUED,
+        RECALLED,
+        LOST,
+        NOT_FOR_SALE,
+        COPIED,
+        SOLD,
+        EXPIRED,
+        TESTER,
+        PART,
+        OUTSIDE,
+        ENDED_PARTNER
+    }
+
+    /** @param place a region or country */
+    static Sign sign(Verdict verdict, CheckedItem item, String place) {
+        if (verdict.state() == State.RECALLED) {
+            return Sign.RECALLED;
+        } else if (verdict.state() == State.STOLEN || item.way().isGone()) {
+            return Sign.LOST;
+        } else if (verdict.answerTo(Verdict.Question.HISTORY) == Verdict.Answer.DIFFERS) {
+            return Sign.COPIED;
+        } else if (item.way().mark() == GoodsMark.TESTER) {
+            return Sign.TESTER;
+        } else if (item.stage().equals(ItemState.CONSUMED)) {
+            return Sign.PART;
+        }
+        return switch (item.concern(place)) {
+            case NONE -> verdict.label().isExpired() ? Sign.EXPIRED : Sign.FITS;
+            case LOST, MISSING -> Sign.LOST;
+            case NOT_RELEASED, CANCELLED -> Sign.NOT_FOR_SALE;
+            case SOLD -> Sign.SOLD;
+            case OUTSIDE -> Sign.OUTSIDE;
+            case ENDED_PARTNER -> Sign.ENDED_PARTNER;
+        };
+    }
+
+    /** Testers and the parts of sets are on honest shelves too. */
+    public boolean isSuspect() {
+        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART;
+    }
+
+    /** To whom it was shipped and when, or "" for a code that is not the brand's. */
+    public String shipment(Texts text) {
+        return line.map(known -> known.shipment().equals(ItemLine.Shipment.NONE)
+                        ? text.say("visit.not-shipped")
+                        : text.say(
+                                "visit.shipped",
+                                known.holder(),
+                                known.shipment().in(text)))
+                .orElse("");
+    }
+}

@@ -1,0 +1,131 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Some of the places at which a brand's items were checked, in the caller's transaction on its database. */
+public record Sightings(Session session, Sql condition) {
+    private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
+
+    /**
+     * @param times pairs of item and place
+     * @param holder the party that had all of them, or ""
+     * @param productId the product of all of them, or ""
+     */
+    public record Sum(int items, int times, int lots, String holder, String productId) {}
+
+    /** Goods without a lot are grouped by their batch, so either {@code lot} or {@code ref} is "". */
+    public record PartnerLot(String holder, String productId, String lot, String ref) {
+        public static PartnerLot of(GoodsSighted sighted) {
+            return new PartnerLot(
+                    sighted.holder(),
+                    sighted.product(),
+                    sighted.lot(),
+                    sighted.lot().isEmpty() ? sighted.batch() : "");
+        }
+
+        public Sql condition() {
+            return Sql.of("holder = ? AND product_id = ? AND lot = ?", holder, productId, lot)
+                    .andIf(lot.isEmpty(), "ref = ?", ref);
+        }
+    }
+
+    /** The condition for the sightings of these rows with {@code ref, first_index, last_index}. */
+    public static Sql among(Sql items) {
+        return Sql.of(
+                "EXISTS (SELECT 1 FROM (?) r WHERE r.ref = item_sighting.ref AND item_sighting.item_index BETWEEN r.first_index AND r.last_index)",
+                items);
+    }
+
+    public Sightings and(String more, Object... values) {
+        return new Sightings(session, condition.andIf(true, more, values));
+    }
+
+    public Sightings with(Concern... concerns) {
+        return and("concern IN (?)", Stream.of(concerns).map(Concern::name).toList());
+    }
+
+    public Sum sum() {
+        return Sql.of(
+                        "SELECT " + ITEMS
+                                + " AS items, COUNT(*) AS times, COUNT(DISTINCT product_id, lot, IF(lot = '', ref, '')) AS lots,"
+                                + " IF(MIN(holder) = MAX(holder), MIN(holder), '') AS holder, IF(MIN(product_id) = MAX(product_id), MIN(product_id), '') AS product_id"
+                                + " FROM item_sighting WHERE ?",
+                        condition)
+                .list(session, Sum.class)
+                .getFirst();
+    }
+
+    public LotSightings shares() {
+        return Sql.of("SELECT " + LotSightings.COLUMNS + " FROM item_sighting WHERE ?", condition)
+                .list(session, LotSightings::read)
+                .getFirst();
+    }
+
+    /** @param country ISO 3166-1, or "" for any foreign one */
+    public CountryShare shareIn(String country) {
+        return Sql.of(
+                        "SELECT COUNT(DISTINCT ref, IF(abroad AND ? IN ('', LEFT(place, 2)), item_index, NULL)), "
+                                + ITEMS + " FROM item_sighting WHERE ?",
+                        country,
+                        condition)
+                .list(session, row -> new CountryShare(country, row.getInt(1), row.getInt(2)))
+                .getFirst();
+    }
+
+    /** The foreign country with the most items, if it has more than so many. */
+    public Optional<String> topCountry(int itemsMin) {
+        return Sql.of(
+                        "SELECT LEFT(place, 2) FROM item_sighting WHERE ? AND abroad GROUP BY 1 HAVING " + ITEMS
+                                + " > ? ORDER BY " + ITEMS + " DESC, 1 LIMIT 1",
+                        condition,
+                        itemsMin)
+                .first(session, row -> row.getString(1));
+    }
+
+    /** The most frequent first. */
+    public List<String> places(int placesMax) {
+        return mostFrequent("place", placesMax);
+    }
+
+    /** The region in which most of the goods were last recorded. */
+    public Optional<String> origin() {
+        return mostFrequent("origin", 1).stream().findFirst();
+    }
+
+    public List<PartnerLot> lots() {
+        return Sql.of(
+                        "SELECT DISTINCT holder, product_id, lot, IF(lot = '', ref, '') AS ref FROM item_sighting WHERE ?",
+                        condition)
+                .list(session, PartnerLot.class);
+    }
+
+    /** Of two rows that would be equal afterwards, one stays. */
+    public void changeTo(Concern concern) {
+        Sql.of("UPDATE IGNORE item_sighting SET concern = ? WHERE ?", concern.name(), condition)
+                .execute(session);
+        and("concern <> ?", concern.name()).delete();
+    }
+
+    public void delete() {
+        Sql.of("DELETE FROM item_sighting WHERE ?", condition).execute(session);
+    }
+
+    /** The sightings of testers. */
+    public static Sightings ofTesters(Session session) {
+        return new Sightings(session, GoodsMarks.isTester("item_sighting"));
+    }
+
+    private List<String> mostFrequent(String column, int rowsMax) {
+        return Sql.of(
+                        "SELECT " + column + " FROM item_sighting WHERE ? AND " + column
+                                + " <> '' GROUP BY 1 ORDER BY COUNT(*) DESC, 1 LIMIT ?",
+                        condition,
+                        rowsMax)
+                .texts(session);
+    }
+}

@@ -1,0 +1,52 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.delivery.MissingGoods;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import java.util.List;
+import org.hibernate.Session;
+
+/**
+ * Which of the brand's own tables have something about a batch. Most batches have nothing, so their verdicts ask none of them.
+ *
+ * @param homeCountries those of the brand's own sites, with blanks between them
+ */
+record BatchFlags(boolean anyMissing, boolean anyMarked, boolean anyDoubted, String homeCountries) {
+    static BatchFlags read(Session session, String ref, String productId) {
+        return Sql.of(
+                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, (?) AS home_countries",
+                        MissingGoods.anyOf(ref),
+                        GoodsMarks.anyOf(ref, productId),
+                        Alerts.doubtedItems(ref),
+                        SiteRows.ownCountries())
+                .list(session, BatchFlags.class)
+                .getFirst();
+    }
+
+    boolean isMissing(Session session, IssuedItem item, ItemState state) {
+        return anyMissing && new MissingGoods(session).contains(item.ref(), item.index(), state);
+    }
+
+    GoodsMark mark(Session session, IssuedItem item) {
+        return anyMarked ? new GoodsMarks(session).of(item.ref(), item.index(), item.productId()) : GoodsMark.NONE;
+    }
+
+    boolean isDoubted(Session session, IssuedItem item) {
+        return anyDoubted
+                && Sql.of(
+                                        "SELECT COUNT(*) FROM (?) d WHERE item_index = ?",
+                                        Alerts.doubtedItems(item.ref()),
+                                        item.index())
+                                .number(session)
+                        > 0;
+    }
+
+    List<String> homes() {
+        return homeCountries.isEmpty() ? List.of() : List.of(homeCountries.split(" "));
+    }
+}

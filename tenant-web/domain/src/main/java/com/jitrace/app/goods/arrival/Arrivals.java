@@ -1,0 +1,67 @@
+package com.jitrace.app.goods.arrival;
+
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Holdings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Conditions on the sums of goods. A partner is silent until it first records goods, or while its brand says so. Shipments to it are never late,
+ * and count as delivered once they are due.
+ *
+ * @param table the name of the sums in the caller's query
+ * @param now milliseconds since 1970
+ */
+public record Arrivals(String table, long now) {
+    private static final Sql SILENT = PartnerRows.silentUnless(Holdings.hasHeldGoods("p.party_id"));
+
+    private record Territory(String toParty, String regions) {}
+
+    public static Set<String> silentPartners(Session session) {
+        return Set.copyOf(SILENT.texts(session));
+    }
+
+    /** A confirmation ends when more items join its row, because it says nothing about those. */
+    public Sql isDelivered() {
+        return Sql.of("""
+                (@.addressee <> '' AND (@.due <= ? AND @.addressee IN (?) OR EXISTS (SELECT 1 FROM delivery_confirmation c
+                  WHERE c.addressee = @.addressee AND c.ref = @.ref AND c.custodian = @.custodian AND c.place = @.place
+                  AND c.items >= @.items AND c.confirmed_at >= @.since)))""".replace("@", table), now, SILENT);
+    }
+
+    public Sql isOnTheWay() {
+        return Sql.of("(" + table + ".addressee <> '' AND NOT ?)", isDelivered());
+    }
+
+    public Sql isLate() {
+        return Sql.of("(" + table + ".due BETWEEN 1 AND ? AND NOT ?)", now, isDelivered());
+    }
+
+    /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
+    public Sql place(Session session) {
+        Map<String, List<String>> areas = Holdings.territories().list(session, Territory.class).stream()
+                .collect(Collectors.groupingBy(
+                        Territory::toParty,
+                        Collectors.flatMapping(one -> Stream.of(one.regions().split(" ")), Collectors.toList())));
+        List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN '' THEN ''")));
+        areas.forEach((party, some) -> destinations.add(Sql.of("WHEN ? THEN ?", party, destination(some))));
+        return Sql.of(
+                "IF(?, CONVERT(CASE " + table + ".addressee ? ELSE '' END USING ascii), " + table + ".place)",
+                isDelivered(),
+                Sql.joined(" ", destinations));
+    }
+
+    private static String destination(List<String> areas) {
+        return Stream.of(areas.getFirst(), Areas.country(areas.getFirst()))
+                .filter(outer -> !outer.equals("*") && areas.stream().allMatch(inner -> Areas.contains(outer, inner)))
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,69 @@
+package com.jitrace.app.goods.arrival;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.Holdings;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Lets a brand say what it knows of deliveries. Nothing reaches the chain, because nobody may sign a receipt for a partner. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class ConfirmingDeliveries {
+    private final UnitOfWork unitOfWork;
+    private final Events events;
+    private final SecurityLog log;
+
+    @Inject
+    ConfirmingDeliveries(UnitOfWork unitOfWork, Events events, SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.events = events;
+        this.log = log;
+    }
+
+    /**
+     * Confirms all that is on its way to a partner, and returns the number of items; empty if it is no partner.
+     *
+     * @param batch only this one, or "" for all
+     */
+    public Optional<Long> confirm(String party, String batch) {
+        Sql goods = Holdings.onTheWayTo(party, batch);
+        return unitOfWork.inOwnDatabase(session -> new PartnerRows(session)
+                .name(party)
+                .map(name -> {
+                    long items = Sql.of("SELECT SUM(items) FROM (?) g", goods).number(session);
+                    if (items > 0) {
+                        Sql.of(
+                                        "REPLACE INTO delivery_confirmation (ref, custodian, addressee, place, items, confirmed_at) SELECT g.*, ? FROM (?) g",
+                                        unitOfWork.now(),
+                                        goods)
+                                .execute(session);
+                        events.publish(session, new DeliveriesConfirmed(unitOfWork.newId(), party));
+                        log.record(
+                                session, unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
+                    }
+                    return items;
+                }));
+    }
+
+    /** Says that a partner has stopped recording receipts, or takes that back; false if it is no partner. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean setSilent(String party, boolean silent) {
+        return unitOfWork.inOwnDatabase(session -> {
+            PartnerRows partners = new PartnerRows(session);
+            if (partners.name(party).isEmpty()) {
+                return false;
+            }
+            partners.setSilent(party, silent);
+            events.publish(session, new DeliveriesConfirmed(unitOfWork.newId(), party));
+            return true;
+        });
+    }
+}

@@ -1,0 +1,29 @@
+package com.jitrace.app.organisation.partner;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** What a brand's directory says about partners that record nothing, in the caller's transaction on its database. */
+public record PartnerRows(Session session) {
+    /** The parties that the brand has called silent, or for which this condition on {@code p.party_id} is false. */
+    public static Sql silentUnless(Sql records) {
+        return Sql.of("SELECT p.party_id FROM partner p WHERE p.silent OR NOT ?", records);
+    }
+
+    /** Empty for the brand itself and for strangers. */
+    public Optional<String> name(String party) {
+        return Sql.of("SELECT name FROM partner WHERE party_id = ?", Sql.ascii(party))
+                .first(session, row -> row.getString(1));
+    }
+
+    public Set<String> calledSilent() {
+        return Set.copyOf(silentUnless(Sql.of("TRUE")).texts(session));
+    }
+
+    public void setSilent(String party, boolean silent) {
+        Sql.of("UPDATE partner SET silent = ? WHERE party_id = ?", silent, Sql.ascii(party))
+                .execute(session);
+    }
+}

@@ -1,0 +1,57 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+
+/** SQL about the sums of goods and their shipments, for packages that join them with tables of their own. */
+public final class Holdings {
+    private Holdings() {}
+
+    /** The condition that the party in this column has held goods, which it does only by a receipt or release of its own. */
+    public static Sql hasHeldGoods(String partyColumn) {
+        return Sql.of("(EXISTS (SELECT 1 FROM rm_holding held WHERE held.addressee = '' AND held.custodian = "
+                + partyColumn + ")" + " OR EXISTS (SELECT 1 FROM rm_shipment sent WHERE sent.custodian = " + partyColumn
+                + "))");
+    }
+
+    /**
+     * The rows {@code ref, custodian, addressee, place, items} of a brand's own goods that were shipped to a party and not received.
+     *
+     * @param ref a batch, or "" for all
+     */
+    public static Sql onTheWayTo(String party, String ref) {
+        return Sql.of(
+                "SELECT ref, custodian, addressee, place, items FROM rm_holding WHERE ?",
+                Sql.of("addressee = ? AND product_id <> ''", Sql.ascii(party))
+                        .andIf(!ref.isEmpty(), "ref = ?", Sql.ascii(ref)));
+    }
+
+    /** The rows {@code to_party, regions} of all authorisations, also of those that have ended. */
+    public static Sql territories() {
+        return Sql.of("SELECT to_party, regions FROM rm_authorisation");
+    }
+
+    /** The rows {@code to_party, entry, shipped_at, items} of some lots' shipments, without those that were taken back. */
+    public static Sql shipmentsOfLots(List<String> lots) {
+        return Sql.of("""
+                SELECT e.to_party, e.entry, MIN(IF(e.captured_at > 0, e.captured_at, e.block_time)) AS shipped_at,
+                  SUM(LEAST(e.last_index, r.last_index) - GREATEST(e.first_index, r.first_index) + 1) AS items
+                FROM rm_run r JOIN rm_event e ON e.ref = r.ref AND e.act = 'ship' AND e.first_index <= r.last_index AND e.last_index >= r.first_index
+                WHERE r.lot IN (?) AND NOT 'correct' <=> (SELECT n.act FROM rm_event n WHERE n.ref = e.ref AND n.act IN ('ship', 'receive', 'correct')
+                  AND e.first_index BETWEEN n.first_index AND n.last_index AND n.leaf_index > e.leaf_index ORDER BY n.leaf_index LIMIT 1)
+                GROUP BY e.to_party, e.entry""", lots);
+    }
+
+    /**
+     * The rows {@code ref, first_index, last_index, places, holder} of what parties have received, shipped or sold of some items.
+     *
+     * @param items rows with {@code ref, first_index, last_index}, and the time {@code since} when steps count
+     */
+    public static Sql handledAmong(Sql items) {
+        return Sql.of("""
+                SELECT e.ref, GREATEST(e.first_index, i.first_index) AS first_index, LEAST(e.last_index, i.last_index) AS last_index,
+                  e.region AS places, e.author AS holder
+                FROM (?) i JOIN rm_event e ON e.ref = i.ref AND e.act IN ('receive', 'ship', 'sell')
+                  AND e.first_index <= i.last_index AND e.last_index >= i.first_index AND e.block_time > i.since""", items);
+    }
+}

@@ -1,0 +1,264 @@
+package com.jitrace.app.consumer.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFilter;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.consumer.scananalysis.Addition;
+import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarked;
+import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.MarkedGoods;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.rules.TestSeed;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Sends a {@link SimulatedMarket} through the verdict's rules, the stored checks and the detectors, on the real database. Only the items' records are
+ * made up, because the chain would take hours for them. It prints the figures of docs/protect/alerts.md.
+ */
+@Tag("deep-app")
+class SimulatedQuarterIT {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final int FIRST_ALERTS = 30;
+    private static final int MONTHS = 3;
+
+    private final long seed = TestSeed.or(1);
+    private final SimulatedMarket market = new SimulatedMarket(seed);
+    private final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Skincare");
+    private final Databases databases = APPLICATION.the(Databases.class);
+    private final long firstDay =
+            Duration.ofMillis(APPLICATION.clock().millis()).toDays();
+    private final Map<SimulatedMarket.Lot, Long> lossIds = new HashMap<>();
+    private final Set<SimulatedMarket.Item> checked = new HashSet<>();
+    private int honestWarnings;
+
+    @Test
+    void honestBuyersAreNotWarnedAndTroublesComeFirst() {
+        market.scans.stream()
+                .collect(Collectors.groupingBy(SimulatedMarket.Scan::day, TreeMap::new, Collectors.toList()))
+                .forEach(this::live);
+
+        List<Alert> open = brand.as(
+                Role.BRAND_ADMIN, () -> APPLICATION.the(ListingAlerts.class).list(AlertFilter.OPEN, 0, FIRST_ALERTS));
+        List<SimulatedMarket.Trouble> missed = market.troubles.stream()
+                .filter(trouble -> open.stream().noneMatch(alert -> shows(alert, trouble)))
+                .toList();
+        List<Alert> causeless = everPressing().stream()
+                .filter(alert -> market.troubles.stream()
+                        .noneMatch(trouble -> shows(alert, trouble) || isOfItsGoods(alert, trouble)))
+                .toList();
+        long honest = market.scans.stream().filter(SimulatedMarket.Scan::honest).count();
+        System.out.printf(
+                "quarter, seed %d: %d of %d honest checks warned; %d alerts without cause; %d of 20 troubles among the first 30 alerts%n",
+                seed, honestWarnings, honest, causeless.size(), 20 - missed.size());
+
+        assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
+        assertThat(causeless).hasSizeLessThanOrEqualTo(5 * MONTHS);
+        assertThat(missed).hasSizeLessThanOrEqualTo(2);
+    }
+
+    /** An item's next scan of the day waits until its last one is stored. */
+    private void live(int day, List<SimulatedMarket.Scan> scans) {
+        market.troubles.stream()
+                .filter(trouble -> trouble.kind() == SimulatedMarket.Kind.THEFT && trouble.knownFrom() == day)
+                .forEach(trouble -> markStolen(trouble.lots().getFirst()));
+        Map<SimulatedMarket.Item, Integer> turns = new HashMap<>();
+        for (List<SimulatedMarket.Scan> turn : scans.stream()
+                .collect(Collectors.groupingBy(
+                        scan -> turns.merge(scan.item(), 1, Integer::sum), TreeMap::new, Collectors.toList()))
+                .values()) {
+            APPLICATION
+                    .the(StoringChecks.class)
+                    .store(
+                            brand.id(),
+                            databases.read(
+                                    brand.id(),
+                                    session -> turn.stream()
+                                            .map(scan -> answer(session, scan))
+                                            .toList()));
+        }
+        APPLICATION.deliverEvents();
+    }
+
+    private void markStolen(SimulatedMarket.Lot lot) {
+        lossIds.put(lot, databases.of(brand.id(), session -> {
+            APPLICATION.the(Events.class).publish(session, new GoodsMarked(lot.ref()));
+            return new GoodsMarks(session)
+                    .add(
+                            new MarkedGoods(0, GoodsMark.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
+                            Pieces.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
+        }));
+    }
+
+    private Check answer(Session session, SimulatedMarket.Scan scan) {
+        ItemFacts facts = facts(session, scan);
+        VerdictRules rules = VerdictRules.of(facts, Optional.of(scan.typed()).filter(place -> !place.isEmpty()));
+        String colour = Variant.of(new Verdict(
+                        rules.state(),
+                        "",
+                        Optional.empty(),
+                        "",
+                        "",
+                        Optional.empty(),
+                        rules.reasons(),
+                        facts.journey(),
+                        List.of(),
+                        facts.sale(),
+                        Optional.empty(),
+                        scan.typed(),
+                        facts.standing(),
+                        facts.record(),
+                        facts.label(),
+                        PackReasons.NONE))
+                .colour();
+        honestWarnings += scan.honest() && (colour.equals("amber") || colour.equals("red")) ? 1 : 0;
+        assertThat(colour.equals("green")
+                        && (facts.history().checks() >= 10 || facts.way().isGone()))
+                .as("green for %s", scan)
+                .isFalse();
+        String ref = scan.item().lot().ref();
+        return new Check(
+                new CheckedItem(
+                        brand.id(),
+                        ref,
+                        scan.item().index(),
+                        "cream",
+                        ref,
+                        facts.status(),
+                        facts.saleLeaf(),
+                        facts.way()),
+                firstDay + scan.day(),
+                new Addition.Reader(scan.typed()),
+                scan.guessed());
+    }
+
+    private ItemFacts facts(Session session, SimulatedMarket.Scan scan) {
+        SimulatedMarket.Item item = scan.item();
+        SimulatedMarket.Lot lot = item.lot();
+        long now = Duration.ofDays(firstDay + scan.day()).toMillis();
+        boolean sold = item.soldOn() <= scan.day();
+        ItemState state = ItemState.UNTOLD
+                .withStatus(item.inSet() ? ItemState.CONSUMED : sold ? ItemState.SOLD : ItemState.RELEASED)
+                .withCustody(
+                        lot.isRecorded()
+                                ? new ItemState.Custody(lot.partner(), "", "")
+                                : new ItemState.Custody("brand", lot.partner(), ""));
+        List<Verdict.Step> journey =
+                List.of(lot.isRecorded() ? step(sold ? "sell" : "receive", lot.market()) : step("ship", "FR-CVL"));
+        Territories territories = new Territories(
+                "brand",
+                "cream",
+                Optional.empty(),
+                List.of(new CertifiedAuthorisation(
+                        "",
+                        "brand",
+                        lot.partner(),
+                        List.of("sell"),
+                        List.of("*"),
+                        List.of(Areas.country(lot.market())),
+                        0,
+                        Long.MAX_VALUE)),
+                now);
+        boolean stolen = lossIds.containsKey(lot) && item.index() < SimulatedMarket.PALLET_ITEMS;
+        return new ItemFacts(
+                state,
+                lot.ref(),
+                false,
+                Optional.empty(),
+                journey,
+                List.of(),
+                Optional.of(new Verdict.Sale(
+                                LocalDate.ofEpochDay(firstDay + item.soldOn()).toString(), "", lot.market()))
+                        .filter(sale -> sold),
+                Optional.empty(),
+                territories.wayOf(
+                        state,
+                        journey,
+                        false,
+                        stolen ? GoodsMark.STOLEN : item.tester() ? GoodsMark.TESTER : GoodsMark.NONE),
+                territories.markets(List.of()),
+                checked.add(item) ? History.NONE : new Histories(session).of(lot.ref(), item.index(), now),
+                false,
+                "Gift set",
+                ItemLabel.NONE,
+                new Verdict.Record(1, now, now, List.of()));
+    }
+
+    private static Verdict.Step step(String act, String region) {
+        return new Verdict.Step(
+                new ItemEvent(new ItemEvent.Id(1, 0), "", 0, 0, act, "", "")
+                        .at(new ItemEvent.Circumstances(0, Areas.country(region), region, ""), 1, 1),
+                "",
+                true,
+                LocalDate.EPOCH);
+    }
+
+    /** Also those that have ended since. */
+    private List<Alert> everPressing() {
+        return databases.of(
+                brand.id(),
+                session ->
+                        Sql.of("SELECT id FROM alert WHERE strength > 0").list(session, row -> row.getLong(1)).stream()
+                                .map(id -> new Alerts(session).find(id).orElseThrow())
+                                .toList());
+    }
+
+    private boolean shows(Alert alert, SimulatedMarket.Trouble trouble) {
+        AlertFinding finding = alert.finding();
+        return switch (trouble.kind()) {
+            case COPY ->
+                finding.kind() == AlertKind.COPY
+                        && finding.goods()
+                                .ref()
+                                .equals(trouble.lots().getFirst().ref())
+                        && finding.goods().index() == 0;
+            case DIVERSION -> isOfItsGoods(alert, trouble);
+            case THEFT ->
+                finding.kind() == AlertKind.LOST_GOODS_CHECKED
+                        && finding.subject()
+                                .equals(String.valueOf(
+                                        lossIds.get(trouble.lots().getFirst())));
+        };
+    }
+
+    /** Until the brand knows of a theft, the stolen goods look diverted. */
+    private static boolean isOfItsGoods(Alert alert, SimulatedMarket.Trouble trouble) {
+        return trouble.kind() != SimulatedMarket.Kind.COPY
+                && alert.finding().kind() == AlertKind.DIVERSION
+                && trouble.lots().stream()
+                        .anyMatch(
+                                lot -> lot.ref().equals(alert.finding().goods().lot()));
+    }
+}

@@ -1,0 +1,68 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.goods.arrival.ConfirmingDeliveries;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** A distributor in Spain that never signs in. Half of its delivery is scanned in Poland, by people who type no place. */
+@ApplicationScoped
+class DemoSilentPartner {
+    static final int FIRST_ITEM = 720;
+    private static final int ITEMS = 120;
+    private static final String NAME = "Bodegas del Puerto";
+
+    private final AdmittingPartners admitting;
+    private final RecordingMovements movements;
+    private final ConfirmingDeliveries deliveries;
+    private final Partners partners;
+
+    @Inject
+    DemoSilentPartner(
+            AdmittingPartners admitting,
+            RecordingMovements movements,
+            ConfirmingDeliveries deliveries,
+            Partners partners) {
+        this.partners = partners;
+        this.admitting = admitting;
+        this.movements = movements;
+        this.deliveries = deliveries;
+    }
+
+    /** Call it as the brand's administrator. */
+    void supply(OrganisationId brand, String ref, DemoJourney.ChainWait done) {
+        String party = partners.all(brand).stream()
+                .filter(known -> known.name().equals(NAME))
+                .map(Partner::partyId)
+                .findFirst()
+                .orElseGet(() -> admit(brand, done));
+        DemoJourney.move(
+                brand,
+                movements.record(new ShipGoods(
+                                new Selection.Range(ref, FIRST_ITEM, FIRST_ITEM + ITEMS - 1), party, Optional.empty())
+                        .with(new DespatchAdvice("PO-2291", "DN-80417", List.of()))),
+                done);
+        done.until(() -> deliveries.confirm(party, ref).orElse(0L) > 0);
+    }
+
+    private String admit(OrganisationId brand, DemoJourney.ChainWait done) {
+        AdmittingPartners.Outcome outcome = admitting.admit(
+                "", new PartnerForm(NAME, "", "", Preset.DISTRIBUTOR.name(), "ES", PartnerForm.USUAL_DAYS, false));
+        if (!(outcome instanceof AdmittingPartners.Admitted partner)) {
+            throw new IllegalStateException("the demo's silent partner was not admitted: " + outcome);
+        }
+        done.untilFinal(brand, partner.submission());
+        return partner.party();
+    }
+}

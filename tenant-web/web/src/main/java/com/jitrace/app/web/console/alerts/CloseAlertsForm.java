@@ -1,0 +1,93 @@
+package com.jitrace.app.web.console.alerts;
+
+import com.jitrace.app.channel.casework.CaseDecision;
+import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.channel.casework.DecidingCases;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Gives many alerts one decision. */
+@Named
+@RequestScoped
+public class CloseAlertsForm {
+    private String decision = CaseDecision.NOT_FOLLOWED_UP.name();
+    private String reason = "";
+
+    private final DecidingCases deciding;
+    private final AlertsPage page;
+    private final Here here;
+    private final Shell shell;
+    private final Clock clock;
+
+    @Inject
+    CloseAlertsForm(DecidingCases deciding, AlertsPage page, Here here, Shell shell, Clock clock) {
+        this.deciding = deciding;
+        this.page = page;
+        this.here = here;
+        this.shell = shell;
+        this.clock = clock;
+    }
+
+    /** Those that fit each kind of alert. */
+    public List<String> decisions() {
+        return List.of(CaseDecision.NOT_FOLLOWED_UP.name(), CaseDecision.EXPLAINED.name());
+    }
+
+    public long now() {
+        return clock.millis();
+    }
+
+    public int atOnceMax() {
+        return DecidingCases.AT_ONCE_MAX;
+    }
+
+    public @Nullable String closeTicked() {
+        List<Long> ids = here.texts("row").stream()
+                .filter(id -> id.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .toList();
+        return after(deciding.decideAll(ids, chosen(), reason));
+    }
+
+    public @Nullable String closeAll() {
+        return after(deciding.decideAll(page.filter(), here.number("shown-at", 0), chosen(), reason));
+    }
+
+    private CaseDecision chosen() {
+        return decisions().contains(decision) ? CaseDecision.valueOf(decision) : CaseDecision.NOT_FOLLOWED_UP;
+    }
+
+    private @Nullable String after(Map<CaseOutcome, Long> outcomes) {
+        if (outcomes.containsKey(CaseOutcome.WORDS)) {
+            return shell.refuseAt("reason", CaseOutcome.WORDS.in(shell.text()));
+        }
+        long closed = outcomes.getOrDefault(CaseOutcome.DONE, 0L);
+        return closed == 0
+                ? shell.refuse(shell.say("alerts.none-ticked"))
+                : shell.go("alerts", "alerts.closed", closed, outcomes.getOrDefault(CaseOutcome.ALREADY_DECIDED, 0L));
+    }
+
+    public String getDecision() {
+        return decision;
+    }
+
+    public void setDecision(@Nullable String decision) {
+        this.decision = Objects.requireNonNullElse(decision, "");
+    }
+
+    public String getReason() {
+        return reason;
+    }
+
+    public void setReason(@Nullable String reason) {
+        this.reason = Objects.requireNonNullElse(reason, "");
+    }
+}

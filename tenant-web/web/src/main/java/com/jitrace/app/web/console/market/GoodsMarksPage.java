@@ -1,0 +1,123 @@
+package com.jitrace.app.web.console.market;
+
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsName;
+import com.jitrace.app.goods.mark.MarkedGoods;
+import com.jitrace.app.goods.mark.MarkingGoods;
+import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, sets and lifts the marks of goods. Other pages lead here with {@code kind} and {@code code} in the address. */
+@Named
+@RequestScoped
+public class GoodsMarksPage {
+    private String mark = "";
+    private String namedBy = "";
+    private String goods = "";
+    private String words = "";
+    private @Nullable ListPage<MarkedGoods> page;
+
+    private final MarkingGoods marking;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    GoodsMarksPage(MarkingGoods marking, Here here, Shell shell) {
+        this.marking = marking;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        namedBy = here.choice("kind", GoodsName.Kind.CODES).name();
+        goods = here.text("code");
+    }
+
+    public ListPage<MarkedGoods> page() {
+        if (page == null) {
+            page = marking.page(here.pageNumber());
+        }
+        return page;
+    }
+
+    public List<String> marks() {
+        return Stream.of(GoodsMark.STOLEN, GoodsMark.LOST, GoodsMark.TESTER, GoodsMark.NONE)
+                .map(GoodsMark::name)
+                .toList();
+    }
+
+    public List<String> kinds() {
+        return Stream.of(GoodsName.Kind.values()).map(GoodsName.Kind::name).toList();
+    }
+
+    public @Nullable String save() {
+        if (!marks().contains(mark) || !kinds().contains(namedBy)) {
+            return shell.refuseAt("mark", shell.say("goods-mark.no-mark"));
+        }
+        return switch (marking.mark(
+                new GoodsName(GoodsName.Kind.valueOf(namedBy), goods), GoodsMark.valueOf(mark), words)) {
+            case MarkingGoods.Marked marked ->
+                shell.go(
+                        "marks?page=1",
+                        marked.id().isPresent() ? "goods-mark.saved" : "goods-mark.lifted",
+                        marked.items(),
+                        marked.sold());
+            case MarkingGoods.NotMarked not -> {
+                not.refusals()
+                        .forEach(refusal -> shell.refuseAt(
+                                "goods",
+                                (refusal.subject().isEmpty() ? "" : refusal.subject() + ": ")
+                                        + refusal.sentence(shell.text())));
+                yield null;
+            }
+        };
+    }
+
+    public @Nullable String lift(String id) {
+        return id.matches("[0-9]{1,18}") && marking.lift(Long.parseLong(id))
+                ? shell.go("marks", "goods-mark.lifted", 0)
+                : shell.refuse(shell.say("goods-mark.gone"));
+    }
+
+    public String getMark() {
+        return mark;
+    }
+
+    public void setMark(@Nullable String mark) {
+        this.mark = Objects.requireNonNullElse(mark, "");
+    }
+
+    public String getNamedBy() {
+        return namedBy;
+    }
+
+    public void setNamedBy(@Nullable String namedBy) {
+        this.namedBy = Objects.requireNonNullElse(namedBy, "");
+    }
+
+    public String getGoods() {
+        return goods;
+    }
+
+    public void setGoods(@Nullable String goods) {
+        this.goods = Objects.requireNonNullElse(goods, "");
+    }
+
+    public String getWords() {
+        return words;
+    }
+
+    public void setWords(@Nullable String words) {
+        this.words = Objects.requireNonNullElse(words, "");
+    }
+}

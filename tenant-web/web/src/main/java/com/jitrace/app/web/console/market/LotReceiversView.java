@@ -1,0 +1,41 @@
+package com.jitrace.app.web.console.market;
+
+import com.jitrace.app.goods.arrival.ListingLotReceivers;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Navigation;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Who received the lot in the address; nothing for people who do not belong to its brand. */
+@Named
+@RequestScoped
+public class LotReceiversView {
+    private @Nullable List<ListingLotReceivers.LotShipment> shipments;
+
+    private final ListingLotReceivers receivers;
+    private final Navigation navigation;
+    private final Here here;
+
+    @Inject
+    LotReceiversView(ListingLotReceivers receivers, Navigation navigation, Here here) {
+        this.receivers = receivers;
+        this.navigation = navigation;
+        this.here = here;
+    }
+
+    public List<ListingLotReceivers.LotShipment> shipments() {
+        if (shipments == null) {
+            shipments = navigation.allows("alerts") && !here.text("of").isEmpty()
+                    ? receivers.of(here.text("of"))
+                    : List.of();
+        }
+        return shipments;
+    }
+
+    public boolean isCut() {
+        return shipments().size() == ListingLotReceivers.SHIPMENTS_MAX;
+    }
+}

@@ -1,0 +1,106 @@
+package com.jitrace.app.web.rest.market;
+
+import com.jitrace.app.channel.inspection.InspectingSellers;
+import com.jitrace.app.channel.inspection.SellerVisit;
+import com.jitrace.app.channel.inspection.ShelfItem;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.PlaceFields;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** Test purchases and shop visits by people of the signed-in brand. */
+@Path("visits")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class VisitsResource {
+    public record ShelfScan(String code, Optional<String> region, Optional<String> city) implements PlaceFields {}
+
+    public record ShelfAnswer(
+            @Schema(description = "FITS, or the gravest thing that is known, such as OUTSIDE, LOST or NOT_ISSUED")
+            String sign,
+
+            boolean suspect,
+            @Schema(description = "The sign in words") String label,
+            @Schema(description = "Its name, or empty") String product,
+
+            @Schema(description = "To whom it was shipped, in words; or empty")
+            String shipment) {}
+
+    public record VisitRequest(
+            @Schema(description = "Up to 120 characters") String seller,
+            @Schema(description = "Up to 200") List<String> codes,
+
+            @Schema(description = "Whether it is a test purchase")
+            Optional<Boolean> bought,
+
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(description = "A note of up to 2000 characters")
+            Optional<String> words)
+            implements PlaceFields {}
+
+    public record VisitAnswer(
+            @Schema(description = "The number of its case") long alert) {}
+
+    @Inject
+    private InspectingSellers inspecting;
+
+    @POST
+    @Path("scans")
+    @Consumes("application/json")
+    @Operation(
+            operationId = "lookUpShelfItem",
+            summary = "Look up a code that a seller offers",
+            description = "It stores nothing and counts no check.")
+    public ShelfAnswer lookUp(ShelfScan scan, @BeanParam AnswerLanguage language) {
+        Texts text = Texts.in(language.chosen());
+        ShelfItem item = inspecting.lookUp(
+                scan.code(), scan.where().map(PlaceInput::region).orElse(""));
+        return new ShelfAnswer(
+                item.sign().name(),
+                item.isSuspect(),
+                text.say("visit.sign." + item.sign()),
+                item.product(),
+                item.shipment(text));
+    }
+
+    @POST
+    @Consumes("application/json")
+    @Operation(operationId = "recordVisit", summary = "Open a case for a test purchase or shop visit")
+    @APIResponseSchema(value = VisitAnswer.class, responseCode = "201")
+    public Response record(VisitRequest request) {
+        Optional<PlaceInput> where = request.where();
+        return switch (inspecting.record(new SellerVisit(
+                request.bought().orElse(false),
+                request.seller(),
+                where.map(PlaceInput::region).orElse(""),
+                where.map(PlaceInput::city).orElse(""),
+                request.codes(),
+                request.words().orElse("")))) {
+            case InspectingSellers.Opened opened ->
+                Response.status(Response.Status.CREATED)
+                        .entity(new VisitAnswer(opened.alert()))
+                        .build();
+            case InspectingSellers.NotOpened not ->
+                Answers.refused("VISIT", "Nothing was stored", List.of(Answers.Fault.of("", not.key())));
+        };
+    }
+}

@@ -1,0 +1,46 @@
+package com.jitrace.app.web.rest.alert;
+
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.testing.Batch;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Consumers who each scan once, from a network of their own. */
+final class Shoppers {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final AtomicInteger SUBNETS = new AtomicInteger();
+
+    private Shoppers() {}
+
+    /** Scans items first…last without typing a place. */
+    static void scan(Batch batch, int first, int last, String guessed) {
+        for (int index = first; index <= last; index++) {
+            Visit phone = new Visit(
+                    "2001:db8:f000:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1",
+                    "Mozilla/5.0 (phone)",
+                    true);
+            APPLICATION
+                    .the(Verifying.class)
+                    .check(Optional.empty(), batch.code(index), Optional.empty(), phone.withGuess(guessed));
+        }
+    }
+
+    /** What the next consumer would read, who types this place or "". */
+    static Wording read(Batch batch, int index, String place) {
+        APPLICATION.deliverEvents();
+        return new Wording(
+                APPLICATION
+                        .the(Verifying.class)
+                        .verifyToProve(
+                                Optional.empty(),
+                                batch.code(index),
+                                Optional.of(place).filter(typed -> !typed.isEmpty()))
+                        .verdict(),
+                Texts.in(Language.ENGLISH));
+    }
+}
