@@ -48,7 +48,7 @@ public class PartnerImporter implements Importer {
     static final int ROWS_MAX = 100;
     private static final List<FileField> FIELDS = List.of(
             FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER).required(),
-            FileField.of("login", Header.LOGIN).required(),
+            FileField.of("login", Header.LOGIN),
             FileField.of("kind", Header.TYPE, Header.ROLE),
             FileField.of("places", Header.PLACES),
             FileField.of("days", Header.DAYS),
@@ -111,8 +111,13 @@ public class PartnerImporter implements Importer {
                 continue;
             }
             PartnerForm form = form(row, check);
+            // a row that has lost its name must not become a market
+            if (form.name().isEmpty() && form.login().isEmpty()) {
+                check.fault(row.fault("name", "apply.name-bad"));
+            }
             admitting.faults(patron, form).forEach(fault -> check.fault(fault.inLine(row.line())));
-            Stream.of("name " + Spelling.fold(form.name()), "login " + form.login())
+            Stream.of("name " + Spelling.fold(form.name()), form.login())
+                    .filter(key -> !key.isEmpty())
                     .flatMap(key -> Stream.ofNullable(lines.putIfAbsent(key, row.line())))
                     .distinct()
                     .forEach(first -> check.fault(row.fault("name", "list.twice", first)));

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Spelling;
@@ -49,7 +51,7 @@ public record SiteForm(
         return new SiteForm(
                 name.isEmpty() ? site.name() : name,
                 kind,
-                samePlace ? site.region() : region,
+                samePlace ? Areas.onChain(site.region()) : region,
                 city,
                 gln,
                 link,
@@ -62,7 +64,12 @@ public record SiteForm(
     }
 
     TypedPlace place() {
-        return new TypedPlace(region, city, country);
+        // an online shop serves a country, so its "CA" is no state
+        boolean wholeCountry = country.isBlank()
+                && city.isEmpty()
+                && Countries.known(region)
+                && knownKind().equals(Optional.of(Site.Kind.ONLINE_SHOP));
+        return wholeCountry ? new TypedPlace("", "", region) : new TypedPlace(region, city, country);
     }
 
     Optional<Site.Kind> knownKind() {

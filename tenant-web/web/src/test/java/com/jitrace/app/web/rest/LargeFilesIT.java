@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -156,7 +155,8 @@ class LargeFilesIT {
                 rows,
                 (answered - begun) / 1e9,
                 millis / 1e3,
-                (processorMillis() - processor) / 1e3, Runtime.getRuntime().maxMemory() >> 20);
+                (processorMillis() - processor) / 1e3,
+                Runtime.getRuntime().maxMemory() >> 20);
         return millis;
     }
 
