@@ -11,7 +11,8 @@ import java.util.Set;
  * What a pack knows about an item. Items with the same product, lot and history are asked about once.
  *
  * @param lot for a release, the lot that it names
- * @param steps the newest {@link #STEPS_MAX} final ones, oldest first, without those that were corrected
+ * @param steps the newest {@link #STEPS_MAX} final ones, oldest first, without those that were corrected. For a rule, the earlier
+ *     steps of the same file or document follow them.
  * @param passport the public values of its passport, by the ids of the fields; empty without one
  * @param settings the brand's
  * @param today at the place of the step, or else at the item's last place

@@ -60,8 +60,7 @@ public class BatteryPack implements IndustryPack {
                     "missing")
             .map(name -> "column." + name)
             .toList();
-    private static final Set<String> REPORTED_STEPS =
-            Set.of(Act.RELEASE.id(), REPURPOSE.id(), COLLECT.id(), RECYCLE.id());
+    private static final Set<String> REPORTED_STEPS = Set.of(REPURPOSE.id(), COLLECT.id(), RECYCLE.id());
 
     @Override
     public String id() {
@@ -175,7 +174,8 @@ public class BatteryPack implements IndustryPack {
 
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
-        if (!REPORTED_STEPS.contains(step.name())) {
+        boolean release = PassportDuty.isRelease(step);
+        if (!release && !REPORTED_STEPS.contains(step.name())) {
             return List.of();
         }
         Values product = item.product().values();
@@ -186,7 +186,7 @@ public class BatteryPack implements IndustryPack {
                 .orElse("");
         return List.of(Stream.<Object>of(
                         LocalDate.ofInstant(step.at(), ZoneOffset.UTC),
-                        Phrase.key("step." + step.name()),
+                        Phrase.key("step." + (release ? Act.RELEASE.id() : step.name())),
                         item.product().gtin(),
                         item.product().name(),
                         Phrase.value(CATEGORY, product),

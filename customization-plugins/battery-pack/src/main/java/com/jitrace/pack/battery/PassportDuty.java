@@ -15,6 +15,7 @@ import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.Phrase;
+import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Values;
 import java.math.BigDecimal;
@@ -34,8 +35,18 @@ record PassportDuty(ItemContext item) {
         return product.is(CATEGORY, INDUSTRIAL) || product.is(CATEGORY, STATIONARY);
     }
 
+    /** Assembled and bought batteries are commissioned instead. */
+    static boolean isRelease(ProcessStep step) {
+        return step.is(Act.RELEASE) || step.name().equals("commission");
+    }
+
+    /** The product's values or, without any, those of its passport. */
+    private Values described() {
+        return item.product().values().has(CATEGORY) ? item.product().values() : new Values(item.passport());
+    }
+
     boolean applies() {
-        Values product = item.product().values();
+        Values product = described();
         boolean large = product.number(ENERGY)
                 .map(energy -> energy.compareTo(INDUSTRIAL_KWH_MAX) > 0)
                 .orElse(true);
@@ -72,7 +83,9 @@ record PassportDuty(ItemContext item) {
 
     /** Batteries that were released before the duty began need no passport later. */
     boolean isUnmet() {
-        return item.last(Act.RELEASE.id())
+        return item.steps().stream()
+                        .filter(PassportDuty::isRelease)
+                        .findFirst()
                         .filter(release -> !LocalDate.ofInstant(release.at(), ZoneOffset.UTC)
                                 .isBefore(FROM))
                         .isPresent()
@@ -81,9 +94,7 @@ record PassportDuty(ItemContext item) {
 
     private Stream<PassportField> lacking() {
         return applies()
-                ? BatteryPassport.TYPE
-                        .missing(item.product().values().text(CATEGORY).orElseThrow(), item.passport())
-                        .stream()
+                ? BatteryPassport.TYPE.missing(described().text(CATEGORY).orElseThrow(), item.passport()).stream()
                         .filter(field -> field.access() == PassportField.Access.PUBLIC)
                 : Stream.empty();
     }

@@ -1,6 +1,7 @@
 package com.jitrace.spi.connector;
 
 import java.util.List;
+import java.util.Map;
 
 /** What a connector makes of another system's record. A text that the record lacks is "". */
 public sealed interface TradeDocument {
@@ -17,12 +18,25 @@ public sealed interface TradeDocument {
      * @param customer all that names the receiver, the most exact first: GLN, customer number, name
      * @param goods codes, links and SSCCs; other lot numbers are left out with a note
      * @param pieces how many items the goods must come to, or 0 if the document does not say
+     * @param values of industry packs' fields for a shipment, by {@code pack.attribute}
      */
-    record Delivery(String id, String number, String order, List<String> customer, List<String> goods, int pieces)
+    record Delivery(
+            String id,
+            String number,
+            String order,
+            List<String> customer,
+            List<String> goods,
+            int pieces,
+            Map<String, String> values)
             implements TradeDocument {
         public Delivery {
             customer = List.copyOf(customer);
             goods = List.copyOf(goods);
+            values = Map.copyOf(values);
+        }
+
+        public Delivery(String id, String number, String order, List<String> customer, List<String> goods, int pieces) {
+            this(id, number, order, customer, goods, pieces, Map.of());
         }
     }
 

@@ -77,6 +77,14 @@ public class PackCalls {
                         NOT_CHECKED)));
     }
 
+    /** The same, with the {@link ReleaseRules} for an item that had no release. */
+    public List<PackFinding> checkStepAndRelease(PackItem item, ProcessStep step) {
+        return ReleaseRules.withImpliedRelease(item, step).stream()
+                .flatMap(one -> checkStep(item, one).stream())
+                .distinct()
+                .toList();
+    }
+
     public List<PackFinding> reactTo(PackItem item) {
         return findings(
                         item,

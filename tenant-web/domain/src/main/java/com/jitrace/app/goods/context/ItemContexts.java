@@ -148,13 +148,19 @@ public class ItemContexts {
                 ? Optional.empty()
                 : facts.product(session, ref)
                         .map(product -> new OfBatch(
-                                session,
-                                query,
-                                ref,
-                                all,
-                                product,
-                                brand.enabledFor(product.sheet().attributes())))
+                                session, query, ref, all, product, concerned(session, query, brand, product)))
                         .filter(batch -> !batch.enabled.isEmpty());
+    }
+
+    /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
+    private List<EnabledPack> concerned(
+            Session session, ContextQuery query, BrandPacks brand, ContextFacts.Described product) {
+        return brand.enabled().stream()
+                .filter(one -> one.pack().concerns(product.sheet().attributes())
+                        || (query.purpose() == ContextQuery.Purpose.RULES
+                                && !passport(session, one, product.product().id(), Optional.empty())
+                                        .isEmpty()))
+                .toList();
     }
 
     private final class OfBatch {

@@ -185,10 +185,7 @@ class StepResolver {
     }
 
     private void findTarget(Draft draft, PlannedStep one, String name) {
-        boolean exists = draft.unitId(name)
-                .filter(id ->
-                        draft.labels.containsKey(id) || draft.goods.unit(id).isPresent())
-                .isPresent();
+        boolean exists = draft.unitId(name).flatMap(draft.goods::unit).isPresent();
         Action.Pack.Target wanted = one.action() instanceof Action.Pack pack ? pack.target() : Action.Pack.Target.KNOWN;
         if (!exists && wanted != Action.Pack.Target.NEW) {
             Optional<Sscc> number = Sscc.read(name);
@@ -197,7 +194,7 @@ class StepResolver {
                         name, number.isEmpty() && Sscc.isMeant(name) ? "capture.sscc-check" : "capture.unknown-unit"));
                 return;
             }
-            // a packing that the chain refused has left its label, and the id is used again
+            // the number has an id already if an earlier step packs it too, or the chain has refused its packing
             draft.createUnit(name, draft.unitId(name).orElseGet(ids::next), number.get());
         }
         one.target = draft.unitId(name).orElseThrow();

@@ -26,7 +26,7 @@ import org.hibernate.Session;
 
 /**
  * Lets packs react to final steps, and stores what they find. Their rules are asked once more, so that the brand also hears of warnings that a partner
- * saw, and of steps that came by a file or by another node of the chain. It is a chore, because a subscriber would cost each sale of each brand a transaction.
+ * saw, and of steps that came by another node of the chain. It is a chore, because a subscriber would cost each sale of each brand a transaction.
  */
 @ApplicationScoped
 public class ReviewingSteps implements Chore {
@@ -123,7 +123,8 @@ public class ReviewingSteps implements Chore {
                 after.now(),
                 after.today());
         return calls
-                .checkStep(new PackItem(item.enabled(), before), after.steps().getLast())
+                .checkStepAndRelease(
+                        new PackItem(item.enabled(), before), after.steps().getLast())
                 .stream()
                 .filter(finding -> !finding.isNote())
                 .toList();

@@ -26,14 +26,22 @@ public class CheckingItems {
     private final Databases databases;
     private final BenchReader reader;
     private final UnfinishedItems unfinished;
+    private final BenchMovements movements;
     private final CurrentUser user;
     private final Clock clock;
 
     @Inject
-    CheckingItems(Databases databases, BenchReader reader, UnfinishedItems unfinished, CurrentUser user, Clock clock) {
+    CheckingItems(
+            Databases databases,
+            BenchReader reader,
+            UnfinishedItems unfinished,
+            BenchMovements movements,
+            CurrentUser user,
+            Clock clock) {
         this.databases = databases;
         this.reader = reader;
         this.unfinished = unfinished;
+        this.movements = movements;
         this.user = user;
         this.clock = clock;
     }
@@ -48,6 +56,7 @@ public class CheckingItems {
         }
         SignedIn who = user.required();
         AssemblySnapshot bench = reader.look(codes.getFirst(), codes, List.of());
+        List<Refusal> ofRules = movements.againstRelease(codes);
         return databases.of(who.organisation(), session -> {
             List<Refusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
@@ -55,13 +64,13 @@ public class CheckingItems {
                                     .flatMap(item ->
                                             fault(session, item).map(code -> new Refusal(item.code(), code)).stream()))
                     .toList();
-            if (refusals.isEmpty()) {
+            if (refusals.isEmpty() && ofRules.isEmpty()) {
                 bench.parts()
                         .forEach(item -> new BenchStep(
                                         BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis())
                                 .keep(session, item));
             }
-            return refusals;
+            return refusals.isEmpty() ? ofRules : refusals;
         });
     }
 

@@ -37,7 +37,8 @@ public class DocumentIntake {
     /** @param arrival a failed document is tried again only if this or its content has changed */
     public RouteReceipt take(Route route, TradeDocument read, String arrival) {
         TradeDocument kept = read instanceof TradeDocument.Order order ? TakingOrders.withRegionOnly(order) : read;
-        String content = RouteJson.write(kept);
+        String content =
+                RouteJson.write(kept instanceof TradeDocument.Delivery delivery ? StoredDelivery.of(delivery) : kept);
         String id = route.receiptId((kept instanceof TradeDocument.Order ? "order/" : "delivery/") + kept.id());
         String hash = Secrets.sha256(arrival + content);
         if (content.length() > CHARACTERS_MAX || kept.id().length() > ID_CHARACTERS_MAX) {
@@ -89,6 +90,6 @@ public class DocumentIntake {
         String json = receipt.document().content();
         return JsonFactory.read(json).containsKey("destination")
                 ? RouteJson.read(json, TradeDocument.Order.class)
-                : RouteJson.read(json, TradeDocument.Delivery.class);
+                : RouteJson.read(json, StoredDelivery.class).delivery();
     }
 }

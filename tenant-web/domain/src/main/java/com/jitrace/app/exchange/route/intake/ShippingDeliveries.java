@@ -95,7 +95,9 @@ class ShippingDeliveries {
                 row,
                 new Action.Ship(Objects.requireNonNull(receivers.get(label.brand())), advice),
                 label.named(),
-                where)));
+                where,
+                Optional.empty(),
+                delivery.values())));
         if (!checked.refusals().isEmpty()) {
             return receipts.issue(route, document, DocumentOutcome.failed(labels.faults(goods, checked)));
         }

@@ -6,6 +6,7 @@ import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.ReleaseRules;
 import com.jitrace.app.goods.context.ItemContexts;
 import com.jitrace.app.goods.context.ItemGroup;
 import com.jitrace.app.goods.movement.Movement;
@@ -150,6 +151,11 @@ final class PackJudgement {
     }
 
     private List<PackFinding> ask(PackItem item, BrandShare share, String brandParty) {
+        if (movement.act() == Act.RELEASE
+                && movement.procedure() == Movement.Procedure.ASSEMBLY
+                && ReleaseRules.needValues(item.pack())) {
+            return List.of();
+        }
         FieldSet fields = item.pack().stepFields(step());
         Map<String, String> typed = fields.canonical(input.values());
         Map<String, Translated> faults = fields.faults(typed);
@@ -158,18 +164,20 @@ final class PackJudgement {
             return List.of();
         }
         values.computeIfAbsent(share.party().tenant(), brand -> new HashMap<>()).putAll(typed);
-        return calls.checkStep(
-                item,
-                new ProcessStep(
-                        name(item.pack(), share),
-                        item.context().now(),
-                        movement.where().map(PlaceInput::region).orElse(""),
-                        movement.where().map(PlaceInput::city).orElse(""),
-                        new ProcessStep.Party(share.party().id(), "", share.own()),
-                        Optional.of(movement.addressee())
-                                .filter(to -> !to.isEmpty())
-                                .map(to -> new ProcessStep.Party(to, "", to.equals(brandParty))),
-                        fields.values(typed)));
+        ProcessStep step = new ProcessStep(
+                name(item.pack(), share),
+                item.context().now(),
+                movement.where().map(PlaceInput::region).orElse(""),
+                movement.where().map(PlaceInput::city).orElse(""),
+                new ProcessStep.Party(share.party().id(), "", share.own()),
+                Optional.of(movement.addressee())
+                        .filter(to -> !to.isEmpty())
+                        .map(to -> new ProcessStep.Party(to, "", to.equals(brandParty))),
+                fields.values(typed));
+        // only a gate can send back what it has not let in
+        return movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
+                ? calls.checkStep(item, step)
+                : calls.checkStepAndRelease(item, step);
     }
 
     private String name(PackDescription pack, BrandShare share) {

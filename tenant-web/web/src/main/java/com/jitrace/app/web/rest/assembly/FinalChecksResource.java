@@ -50,7 +50,7 @@ public class FinalChecksResource {
                 .release(request.codes(), request.words().orElse(""))
                 .stream()
                 .map(refusal -> new Answers.Fault(
-                        refusal.subject(), refusal.code(), refusal.sentence(Texts.in(Language.ENGLISH))))
+                        refusal.subject(), refusal.publicCode(), refusal.sentence(Texts.in(Language.ENGLISH))))
                 .toList();
         return faults.isEmpty()
                 ? Response.noContent().build()

@@ -2,7 +2,13 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.intake.DocumentIntake;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -16,6 +22,7 @@ import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
+import com.jitrace.spi.connector.TradeDocument;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -186,7 +193,51 @@ class EveryDoorIT {
                     .as(door.name())
                     .isEqualTo("refused [no-export-permit]");
         }
+        TradeDocument delivery =
+                new TradeDocument.Delivery("1", "D-1", "", List.of(SHOP.party), belts.codes(), 1, export.values());
+        assertThat(fromAConnector(delivery).faults())
+                .extracting(RouteFault::code)
+                .containsExactly("luxury.no-export-permit");
         assertThat(belts.acts(0)).containsExactly("release");
+    }
+
+    private static DocumentOutcome fromAConnector(TradeDocument document) {
+        try (TestRoute hook = TestRoute.of(
+                BRAND.admin,
+                "sap-idoc",
+                "HOOK",
+                Body.of("hook-secret", TestRoute.SECRET).in("DE-HH"))) {
+            Route route = APPLICATION
+                    .the(Databases.class)
+                    .of(BRAND.organisation.id(), session -> new RouteRows(session).find(hook.id()))
+                    .orElseThrow();
+            return BRAND.organisation.as(
+                    Role.BRAND_ADMIN,
+                    () -> APPLICATION
+                            .the(DocumentIntake.class)
+                            .take(route, document, "")
+                            .outcome());
+        }
+    }
+
+    @Test
+    void theReceiptOfARouteHasTheWarningsOfItsCapture() {
+        Batch lamp = BRAND.released(BRAND.product("Lamp"), 1);
+        Body stolen = new StoryStep(Kind.SELL, lamp, lamp.codes(), "", Map.of())
+                .event()
+                .and("bizStep", "holding")
+                .and("disposition", "stolen");
+
+        try (TestRoute route =
+                TestRoute.of(BRAND.admin, "epcis-in", "HOOK", Body.of("hook-secret", TestRoute.SECRET))) {
+            route.hook(
+                            TestRoute.SECRET,
+                            "application/json",
+                            StoryStep.document(stolen).json().toString())
+                    .expect(200);
+            route.runToEnd();
+            assertThat(route.summary()).singleElement().asString().endsWith("RECORDED 1 [epcis.only-noted]");
+        }
     }
 
     @Test

@@ -1,0 +1,38 @@
+package com.jitrace.app.exchange.route.intake;
+
+import com.jitrace.spi.connector.TradeDocument;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A delivery in the JSON of its receipt.
+ *
+ * @param values left out when there are none, as in receipts of earlier versions, because a repeated delivery is known by this text
+ */
+public record StoredDelivery(
+        String id,
+        String number,
+        String order,
+        List<String> customer,
+        List<String> goods,
+        int pieces,
+        @Nullable Map<String, String> values) {
+
+    static StoredDelivery of(TradeDocument.Delivery one) {
+        return new StoredDelivery(
+                one.id(),
+                one.number(),
+                one.order(),
+                one.customer(),
+                one.goods(),
+                one.pieces(),
+                one.values().isEmpty() ? null : new TreeMap<>(one.values()));
+    }
+
+    TradeDocument.Delivery delivery() {
+        return new TradeDocument.Delivery(
+                id, number, order, customer, goods, pieces, values == null ? Map.of() : values);
+    }
+}
