@@ -59,7 +59,7 @@ class BetweenOrganisationsIT {
                                 .file()
                                 .id(),
                         false)))
-                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "movements.faults")));
+                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", CODE)));
         TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
     }
 

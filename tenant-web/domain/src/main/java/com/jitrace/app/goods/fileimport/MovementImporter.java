@@ -10,6 +10,7 @@ import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.account.Role;
@@ -26,6 +27,7 @@ import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,16 @@ public class MovementImporter implements Importer {
     @Override
     public Optional<String> recordedOnceAs(ImportOptions options) {
         return Optional.of(options.text(ACT));
+    }
+
+    /** Programs know these two refusals by the answer to the commit. */
+    @Override
+    public Optional<FieldFault> commonCause(List<FieldFault> faults) {
+        List<String> codes = faults.stream().map(FieldFault::code).distinct().toList();
+        return Stream.of(GatedParts.ONLY_AT_GATE, "partners.not-for-shipping")
+                .filter(key -> codes.equals(List.of(MovementProblem.codeOf(key))))
+                .findFirst()
+                .map(key -> FieldFault.of("", key));
     }
 
     @Override

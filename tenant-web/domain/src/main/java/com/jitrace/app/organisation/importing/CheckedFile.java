@@ -39,10 +39,10 @@ record CheckedFile(FileCheck check, Importer.Writer writer) {
                     "", "line.file-outdated", check.faults().getFirst().line()));
         }
         if (!check.isGood() && !check.options().isSet(ImportOptions.LEAVE_OUT)) {
-            return Optional.of(FieldFault.of("", "movements.faults"));
+            return Optional.of(importer.commonCause(check.faults()).orElse(FieldFault.of("", "movements.faults")));
         }
         return events && check.rowsToRecord() == 0
-                ? Optional.of(FieldFault.of("", "movements.nothing"))
+                ? Optional.of(importer.commonCause(check.faults()).orElse(FieldFault.of("", "movements.nothing")))
                 : check.commitFault();
     }
 

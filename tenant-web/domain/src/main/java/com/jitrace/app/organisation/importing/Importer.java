@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.Table;
@@ -50,6 +51,11 @@ public interface Importer {
      * file is taken whole or not at all.
      */
     default Optional<String> recordedOnceAs(ImportOptions options) {
+        return Optional.empty();
+    }
+
+    /** What a refused commit of such a list says in place of "it has faults", if they all have one cause. */
+    default Optional<FieldFault> commonCause(List<FieldFault> faults) {
         return Optional.empty();
     }
 

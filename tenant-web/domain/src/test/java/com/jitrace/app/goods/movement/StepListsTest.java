@@ -66,7 +66,9 @@ class StepListsTest {
                         .as("seed %d, row %d", seed, row)
                         .isEqualTo(oneByOne.get(row)));
         assertThat(atOnce).hasSizeBetween(10, STEPS - 10);
-        assertThat(read(listed, Sql.of("SELECT CONCAT_WS(' ', state, detail) FROM outbox WHERE id IN (?)", submissions)))
+        assertThat(read(
+                        listed,
+                        Sql.of("SELECT CONCAT_WS(' ', state, detail) FROM outbox WHERE id IN (?)", submissions)))
                 .as("seed %d", seed)
                 .containsOnly("FINAL");
         assertThat(states(listed)).as("goods of seed %d", seed).isEqualTo(states(single));
