@@ -83,7 +83,7 @@ record PassportDuty(ItemContext item) {
 
     /** Batteries that were released before the duty began need no passport later. */
     boolean isUnmet() {
-        return item.steps().stream()
+        return item.steps().reversed().stream()
                         .filter(PassportDuty::isRelease)
                         .findFirst()
                         .filter(release -> !LocalDate.ofInstant(release.at(), ZoneOffset.UTC)
