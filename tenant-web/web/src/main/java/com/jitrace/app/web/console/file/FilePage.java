@@ -141,6 +141,15 @@ public class FilePage {
         return outcome() instanceof ImportOutcome.Receipt receipt && !receipt.isRecorded();
     }
 
+    /** Reads a running job again after the page has taken its stamp, so that an end in between is not missed. Returns "". */
+    public String follow() {
+        if (isRunning()) {
+            outcome = null;
+            job = null;
+        }
+        return "";
+    }
+
     public PreviewForm preview() {
         return new PreviewForm(
                 outcome() instanceof ImportOutcome.Preview preview
