@@ -2,10 +2,12 @@ package com.jitrace.app.goods.unit;
 
 import com.jitrace.app.goods.code.LabelText;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The number on a logistic unit's label: 18 digits, the last a check digit (GS1 General Specifications 7.9.1). */
 public record Sscc(String value) {
     public static final int DIGITS = 18;
+    private static final Pattern PLAIN = Pattern.compile("[0-9]{" + DIGITS + "}");
 
     public Sscc {
         if (!fits(value)) {
@@ -34,11 +36,15 @@ public record Sscc(String value) {
     }
 
     private static Optional<String> digits(String typed) {
-        return Optional.of(LabelText.of(typed).sscc()).filter(digits -> !digits.isEmpty());
+        return Optional.of(
+                        PLAIN.matcher(typed).matches()
+                                ? typed
+                                : LabelText.of(typed).sscc())
+                .filter(digits -> !digits.isEmpty());
     }
 
     private static boolean fits(String digits) {
-        if (!digits.matches("[0-9]{" + DIGITS + "}")) {
+        if (!PLAIN.matcher(digits).matches()) {
             return false;
         }
         int sum = 0;

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import java.text.Normalizer;
 
 /**
  * A partner to be admitted, as it was typed.
@@ -17,7 +18,9 @@ public record PartnerForm(
     static final int DAYS_MAX = 3_650;
 
     public PartnerForm {
-        name = name.strip();
+        name = Normalizer.normalize(name, Normalizer.Form.NFC)
+                .replaceAll("\\p{Zs}", " ")
+                .strip();
         login = login.strip();
         reference = reference.strip();
     }

@@ -105,12 +105,12 @@ public class PartnerImporter implements Importer {
         Map<String, Integer> lines = new HashMap<>();
         List<PartnerForm> forms = new ArrayList<>();
         for (FieldRow row : check.wholeRows()) {
-            if (there.contains(row.text("name"))) {
+            PartnerForm form = form(row, check);
+            if (there.contains(form.name())) {
                 check.note(Sentence.of("tiers.file-skips"));
                 check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(row.text("name")));
                 continue;
             }
-            PartnerForm form = form(row, check);
             // a row that has lost its name must not become a market
             if (form.name().isEmpty() && form.login().isEmpty()) {
                 check.fault(row.fault("name", "apply.name-bad"));

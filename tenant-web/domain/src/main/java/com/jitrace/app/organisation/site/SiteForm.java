@@ -36,7 +36,9 @@ public record SiteForm(
         name = oneLine(name);
         city = oneLine(city);
         region = region.strip();
-        gln = Spelling.plain(gln).replaceAll("^'| |[.,]0{1,2}$", "");
+        // as a number in a spreadsheet; one that has lost digits stays too short
+        gln = Spelling.plain(gln)
+                .replaceAll("[.,]0{1,2}$|(?<=[0-9]{12})E\\+12$|[' ]|[.,](?=[0-9]{12}|[0-9]{3}\\b)", "");
         link = link.strip();
         partner = partner.strip();
     }

@@ -6,6 +6,9 @@ import com.jitrace.chain.entry.Limits;
 /** Counts the blocks of one transaction, which must end in time and fit into memory. */
 final class BlockLimit {
     static final int BLOCKS_MAX = 50;
+    /** Half a full block, so that one which is nearly full is not followed by another. */
+    private static final int ENTRIES_MAX = Limits.BLOCK_LEAVES_MAX / 2;
+
     private static final long TOUCHES_MAX = Limits.BLOCK_TOUCHES_MAX;
 
     private int blocks;
@@ -21,6 +24,6 @@ final class BlockLimit {
     }
 
     boolean isReached() {
-        return blocks >= BLOCKS_MAX || entries >= Limits.BLOCK_LEAVES_MAX || touches >= TOUCHES_MAX;
+        return blocks >= BLOCKS_MAX || entries >= ENTRIES_MAX || touches >= TOUCHES_MAX;
     }
 }

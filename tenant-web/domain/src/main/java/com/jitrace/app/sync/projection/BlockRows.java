@@ -3,6 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.RunBuffer;
@@ -10,9 +11,11 @@ import com.jitrace.app.sync.readmodel.RunTable;
 import com.jitrace.app.sync.readmodel.Units;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.Session;
 
 /** The rows that one block changes in a read model, collected so that many are written by one statement. */
@@ -25,6 +28,7 @@ final class BlockRows {
     private final Map<String, Boolean> ownBatches = new HashMap<>();
     private final Map<String, Optional<RecallFlag>> unitRecalls = new HashMap<>();
     private Optional<Boolean> anyUnitRecalled = Optional.empty();
+    private final Set<String> unknownUnits = new HashSet<>();
     private boolean copiedRecall;
 
     BlockRows(ReadModel model, Session session) {
@@ -57,6 +61,19 @@ final class BlockRows {
 
     boolean hasCopiedRecall() {
         return copiedRecall;
+    }
+
+    /** Looks up together the units that the next entries pack into. */
+    void preloadUnits(List<String> ids) {
+        if (ids.size() > 1) {
+            unknownUnits.addAll(ids);
+            Sql.of("SELECT id FROM rm_unit WHERE id IN (?)", ids).texts(session).forEach(unknownUnits::remove);
+        }
+    }
+
+    /** If it is empty, the caller creates the unit. */
+    Optional<PackedUnit> unitToPack(String id) {
+        return unknownUnits.remove(id) ? Optional.empty() : new Units(session).find(id);
     }
 
     /** Whether this organisation issued the batch. */

@@ -35,6 +35,7 @@ import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.entry.OperatorsChange;
 import com.jitrace.chain.entry.OwnKeyChange;
 import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Party;
 import com.jitrace.chain.entry.PartyChange;
@@ -53,6 +54,8 @@ import org.hibernate.Session;
 
 /** Writes those parts of one certified block that an organisation may see into its read model. */
 final class BlockWriter {
+    private static final int CASES_TOGETHER_MAX = 5_000;
+
     private final ReadModel model;
     private final Session session;
     private final Visibility slice;
@@ -72,17 +75,11 @@ final class BlockWriter {
         List<EntryCertified> events = new ArrayList<>();
         rows.runs()
                 .preload(block.entries().stream()
-                        .flatMap(line -> line.looseItems().stream())
+                        .flatMap(line -> line.namedItems().stream())
                         .toList());
-        for (EntryPosition line : block.entries()) {
-            boolean queries = line.looseItems().isEmpty() || line.statement() instanceof Correct;
-            if (queries) {
-                rows.flush();
-            }
-            write(line).ifPresent(events::add);
-            if (queries) {
-                rows.flush();
-            }
+        int next = 0;
+        while (next < block.entries().size()) {
+            next += writeFrom(next, events);
         }
         rows.flush();
         rows.sums().write(session, block.time());
@@ -97,6 +94,29 @@ final class BlockWriter {
             cursor.rightsChanged();
         }
         return events;
+    }
+
+    /** Writes one entry, or consecutive ones that fill cases, of which a packing line sends thousands. Returns their number. */
+    private int writeFrom(int first, List<EntryCertified> events) {
+        EntryPosition line = block.entries().get(first);
+        boolean queries = line.looseItems().isEmpty() || line.statement() instanceof Correct;
+        List<String> cases = block.entries().subList(first, block.entries().size()).stream()
+                .limit(CASES_TOGETHER_MAX)
+                .map(EntryPosition::statement)
+                .takeWhile(one ->
+                        one instanceof Pack pack && pack.contents().units().isEmpty())
+                .map(one -> ((Pack) one).unit())
+                .toList();
+        if (queries) {
+            rows.flush();
+            rows.preloadUnits(cases);
+        }
+        int count = Math.max(1, cases.size());
+        block.entries().subList(first, first + count).forEach(one -> write(one).ifPresent(events::add));
+        if (queries) {
+            rows.flush();
+        }
+        return count;
     }
 
     private Optional<EntryCertified> write(EntryPosition line) {
@@ -115,7 +135,7 @@ final class BlockWriter {
             case Declaration declaration -> writeDeclaration(declaration, journal);
             case Movement movement ->
                 new MovementWriter(journal, new CorrectionWriter(model, session, journal)).write(movement);
-            case Packing packing -> new PackingWriter(journal, session).write(packing);
+            case Packing packing -> new PackingWriter(journal, rows).write(packing);
             case Building building -> new BuildingWriter(model, session, slice, journal).write(building);
             case Stock stock -> new StockWriter(session, slice, journal).write(stock);
             case Ownership ownership -> new OwnershipWriter(journal).write(ownership);

@@ -77,7 +77,7 @@ final class Journal {
      * @param spans ascending and disjoint
      */
     void items(Step step, String via, String ref, List<Run.Span> spans, UnaryOperator<ItemState> after) {
-        boolean all = slice.own().contains(line.author()) || slice.own().contains(step.to()) || rows.isOwn(ref);
+        boolean all = seesAll(step, ref);
         rows.runs().preload(ref, spans);
         for (Run.Span span : spans) {
             for (Run run : rows.runs().within(ref, span)) {
@@ -99,6 +99,18 @@ final class Journal {
                             state -> all || slice.holds(state)
                                     ? after.apply(state)
                                     : state.withUnit(after.apply(state).unit()));
+        }
+    }
+
+    private boolean seesAll(Step step, String ref) {
+        return slice.own().contains(line.author()) || slice.own().contains(step.to()) || rows.isOwn(ref);
+    }
+
+    /** Adds the step to the journeys of items that it does not change, because it packs or unpacks the unit around them. */
+    void unchanged(Step step, String via, ItemRun items) {
+        if (seesAll(step, items.ref()) || slice.holds(items.run().state())) {
+            rows.add(event(step, via, items.ref(), items.run()));
+            seen.items(items.ref(), items.run());
         }
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.Run;
@@ -7,25 +8,28 @@ import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.hibernate.Session;
+import java.util.stream.Collectors;
 
 /** Writes what was packed into a unit or taken out of it. */
 final class PackingWriter {
     private final Journal journal;
-    private final Session session;
+    private final BlockRows rows;
 
-    PackingWriter(Journal journal, Session session) {
+    PackingWriter(Journal journal, BlockRows rows) {
         this.journal = journal;
-        this.session = session;
+        this.rows = rows;
     }
 
     void write(Packing packing) {
         Journal.Step step = new Journal.Step(packing.type(), "", packing.unit(), packing.details());
-        PackedUnit unit = journal.units().find(packing.unit()).orElseGet(() -> fresh(packing.unit()));
-        List<PackedUnit> around = journal.units().around(unit.id());
-        ItemState.Custody held = around.get(around.size() - 1).custody();
+        PackedUnit unit = rows.unitToPack(packing.unit())
+                .orElseGet(() -> new PackedUnit(packing.unit(), journal.line().author()));
         journal.unit(step, unit);
+        rows.session().persist(unit);
+        ItemState.Custody held = journal.units().around(unit.id()).getLast().custody();
         boolean in = packing instanceof Pack;
         UnaryOperator<ItemState> after = state -> state.withStatus(ItemState.RELEASED)
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
@@ -33,23 +37,25 @@ final class PackingWriter {
         for (BatchItems items : packing.contents().items()) {
             journal.items(step, "", items.batch(), Run.Span.of(items), after);
         }
-        for (String id : packing.contents().units()) {
-            PackedUnit inner = journal.units().find(id).orElseThrow();
-            journal.contents(id)
-                    .forEach(row ->
-                            journal.items(step, id, row.ref(), List.of(row.run().span()), state -> state));
+        if (!packing.contents().units().isEmpty()) {
+            writeUnits(packing, step, held);
+        }
+    }
+
+    private void writeUnits(Packing packing, Journal.Step step, ItemState.Custody held) {
+        boolean in = packing instanceof Pack;
+        List<String> ids = packing.contents().units();
+        Map<String, List<ItemRun>> contents = journal.units().contentsOfEach(ids);
+        Map<String, PackedUnit> units =
+                journal.units().findAll(ids).stream().collect(Collectors.toMap(PackedUnit::id, unit -> unit));
+        for (String id : ids) {
+            PackedUnit inner = Objects.requireNonNull(units.get(id), id);
+            contents.getOrDefault(id, List.of()).forEach(items -> journal.unchanged(step, id, items));
             journal.unit(step, inner);
-            inner.packedInto(in ? unit.id() : "");
+            inner.packedInto(in ? packing.unit() : "");
             if (!in) {
                 inner.heldAs(held);
             }
         }
-        session.flush();
-    }
-
-    private PackedUnit fresh(String id) {
-        PackedUnit unit = new PackedUnit(id, journal.line().author());
-        session.persist(unit);
-        return unit;
     }
 }

@@ -3,6 +3,8 @@ package com.jitrace.app.sync.readmodel;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,6 +81,22 @@ public record Units(Session session) {
                         "from ItemRun r where r.unit in (:units) order by r.id.ref, r.id.firstIndex", ItemRun.class)
                 .setParameterList("units", within(id))
                 .list();
+    }
+
+    /** The same for units that do not contain each other, in few queries; empty ones are left out. */
+    public Map<String, List<ItemRun>> contentsOfEach(List<String> ids) {
+        Map<String, String> outermost = new HashMap<>();
+        ids.forEach(id -> outermost.put(id, id));
+        List<PackedUnit> level = insideAny(ids);
+        while (!level.isEmpty()) {
+            level.forEach(unit -> outermost.put(unit.id(), Objects.requireNonNull(outermost.get(unit.inside()))));
+            level = insideAny(level.stream().map(PackedUnit::id).toList());
+        }
+        return directlyInAny(List.copyOf(outermost.keySet())).stream()
+                .sorted(Comparator.comparing(ItemRun::ref)
+                        .thenComparingInt(row -> row.run().first()))
+                .collect(Collectors.groupingBy(row ->
+                        Objects.requireNonNull(outermost.get(row.run().state().unit()))));
     }
 
     /** The steps that put items into the unit, or into a unit that is inside it now; the items may have left since. */

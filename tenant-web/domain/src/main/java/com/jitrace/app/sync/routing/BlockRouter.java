@@ -60,6 +60,7 @@ public final class BlockRouter {
             }
         }
         goods.flush();
+        subjects.flush();
         new BlockAudience(control).store(block.height(), entries);
         return receivers;
     }

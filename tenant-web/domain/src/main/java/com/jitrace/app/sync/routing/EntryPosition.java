@@ -5,6 +5,7 @@ import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Ownership;
+import com.jitrace.chain.entry.Packing;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
@@ -37,6 +38,11 @@ public record EntryPosition(long height, long time, CertifiedBlock.Batch batch, 
         return statement() instanceof Movement movement && movement.goods() instanceof Goods.Loose loose
                 ? loose.items()
                 : List.of();
+    }
+
+    /** The same, or the items that a packing names. */
+    public List<BatchItems> namedItems() {
+        return statement() instanceof Packing packing ? packing.contents().items() : looseItems();
     }
 
     static BatchItems only(ItemName item) {

@@ -47,7 +47,7 @@ final class RoutedGoods {
         this.subjects = subjects;
         this.runs = new RunBuffer(control, RunTable.ROUTING);
         runs.preload(block.entries().stream()
-                .flatMap(line -> line.looseItems().stream())
+                .flatMap(line -> line.namedItems().stream())
                 .toList());
     }
 

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.routing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +12,16 @@ import org.hibernate.Session;
 final class RoutedSubjects {
     private final Session control;
     private final Map<String, Set<String>> known = new HashMap<>();
+    private final List<List<String>> added = new ArrayList<>();
 
     RoutedSubjects(Session control) {
         this.control = control;
     }
 
     Set<String> of(String subject) {
+        if (!known.containsKey(subject)) {
+            flush();
+        }
         return known.computeIfAbsent(
                 subject,
                 id -> Set.copyOf(Sql.of("SELECT party FROM routed_subject WHERE subject = ?", id)
@@ -25,11 +30,16 @@ final class RoutedSubjects {
 
     void add(String subject, Set<String> parties) {
         known.remove(subject);
+        parties.forEach(party -> added.add(List.of(subject, party)));
+    }
+
+    void flush() {
         Sql.insert(
                 control,
                 "INSERT INTO routed_subject (subject, party)",
-                parties.stream().map(party -> List.of(subject, party)).toList(),
+                added,
                 " ON DUPLICATE KEY UPDATE party = party");
+        added.clear();
     }
 
     /** The party of the brand for which a party of this platform acts; none for other parties. */

@@ -102,7 +102,7 @@ class ImportsIT {
                 .expect(200);
         ADMIN.csv(SITES, "name,GLN,city,kind", "Corner,4006381000017,München,warehouse")
                 .expect(200);
-        ADMIN.csv(SITES, "name,GLN,city,kind", "Corner,4006381000024,München,", ",4006381000017,,")
+        ADMIN.csv(SITES, "name,GLN,city,kind", "Corner,4.006381000024E+12,München,", ",4006381000017,,")
                 .expect(200);
         assertThat(ADMIN.csv(SITES, "name,city", "Corner,München").faults()).containsExactly("sites.taken");
 
@@ -116,7 +116,7 @@ class ImportsIT {
     @Test
     void aPartnersRightsAreReadOrRefusedButNotGuessed() {
         String header = "Firma;Benutzername;Art;Gebiet;admits";
-        String name = "Weinhaus " + BRAND.party;
+        String name = "Su\u0308d\u00a0" + BRAND.party;
         String row = name + ";w" + BRAND.party + ";Großhändler;";
         assertThat(ADMIN.csv("tiers/imports", header, row + "XY;vielleicht").faults())
                 .containsExactlyInAnyOrder("table.yes-or-no", "tiers.place-bad");

@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
-import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -69,15 +68,20 @@ class LargeFilesIT {
         ReferenceWork.atMost("the shift", line(SHIFT_BOTTLES), 300);
     }
 
-    private static void growsWithItsRows(String what, IntToDoubleFunction millis) {
+    private interface TimedImport {
+        /** Imports so many rows and checks the result. */
+        double millis(int rows);
+    }
+
+    private static void growsWithItsRows(String what, TimedImport file) {
         if (!TestSize.isFull()) {
-            millis.applyAsDouble(ROWS);
+            file.millis(ROWS);
             return;
         }
         // a cold start would make the reference too long
-        millis.applyAsDouble(ROWS / 20);
-        double tenth = millis.applyAsDouble(ROWS / 10);
-        Ratio.atMost(what + " to a tenth of the rows, in ms", millis.applyAsDouble(ROWS), tenth, 12);
+        file.millis(ROWS / 20);
+        double tenth = file.millis(ROWS / 10);
+        Ratio.atMost(what + " to a tenth of the rows, in ms", file.millis(ROWS), tenth, 12);
     }
 
     private static double line(int rows) {
