@@ -1,6 +1,7 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Invitee;
+import com.jitrace.app.organisation.domainvalidation.DomainName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

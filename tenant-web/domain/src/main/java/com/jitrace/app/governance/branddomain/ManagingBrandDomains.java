@@ -1,6 +1,5 @@
 package com.jitrace.app.governance.branddomain;
 
-import com.jitrace.app.governance.DomainName;
 import com.jitrace.app.governance.branddomain.BrandDomain.DomainState;
 import com.jitrace.app.governance.customer.CustomerNews;
 import com.jitrace.app.limit.Slots;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.governance.DomainName;
+import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.snapshot.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

@@ -46,6 +46,9 @@ public class RecordImporter implements Importer {
     public static final String KIND = "part.records";
     /** The flag that also records parts which deviate from the specification. */
     public static final String WITH_DEVIATIONS = "withDeviations";
+    /** The key of the note that counts deviating rows for a person. */
+    public static final String SUMMARY = "part.file-summary";
+
     /** The fact with the id of the part number. */
     public static final String PRODUCT = "product";
 
@@ -185,11 +188,7 @@ public class RecordImporter implements Importer {
         long deviating = good.stream().filter(CheckingFile.Good::deviates).count();
         if (deviating > 0) {
             check.note(Sentence.of(
-                    "part.file-summary",
-                    check.rowCount(),
-                    good.size() - deviating,
-                    deviating,
-                    check.rowCount() - good.size()));
+                    SUMMARY, check.rowCount(), good.size() - deviating, deviating, check.rowCount() - good.size()));
         }
         unitOfWork
                 .inOwnDatabase(session -> RepeatedSerials.notes(session, check.fact(PRODUCT), good))

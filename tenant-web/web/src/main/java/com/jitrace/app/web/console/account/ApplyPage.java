@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.governance.DomainName;
+import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;

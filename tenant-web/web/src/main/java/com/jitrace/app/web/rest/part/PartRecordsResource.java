@@ -82,7 +82,11 @@ public class PartRecordsResource {
                     check.rowsToRecord(),
                     check.faults().size(),
                     PartRecordFault.of(check.faults(), check.file().table()),
-                    Note.of(check.notes()).orElse(List.of()));
+                    // programs take a note for something to look at, and have the counts in other fields
+                    Note.of(check.notes().stream()
+                                    .filter(note -> !note.key().equals(RecordImporter.SUMMARY))
+                                    .toList())
+                            .orElse(List.of()));
         }
     }
 

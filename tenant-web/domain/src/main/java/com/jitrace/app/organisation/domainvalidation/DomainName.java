@@ -1,4 +1,4 @@
-package com.jitrace.app.governance;
+package com.jitrace.app.organisation.domainvalidation;
 
 import java.net.IDN;
 import java.util.Locale;

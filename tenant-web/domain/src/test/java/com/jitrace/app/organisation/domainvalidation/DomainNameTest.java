@@ -1,4 +1,4 @@
-package com.jitrace.app.governance;
+package com.jitrace.app.organisation.domainvalidation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
