@@ -1,7 +1,7 @@
 /**
- * The public page about the chain, and the download of the checker.
+ * The public pages about the chain and its operator, and the download of the checker.
  *
- * <p>chain status, licences → <b>trust</b> → template
+ * <p>chain status, licences, legal texts → <b>trust</b> → template
  */
 @NullMarked
 package com.jitrace.app.web.publicpage.trust;

@@ -1,9 +1,10 @@
-package com.jitrace.app.web.publicpage;
+package com.jitrace.app.web.publicpage.trust;
 
 import com.jitrace.app.governance.legal.LegalKind;
 import com.jitrace.app.governance.legal.LegalText;
 import com.jitrace.app.governance.legal.PublishingLegalPages;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
