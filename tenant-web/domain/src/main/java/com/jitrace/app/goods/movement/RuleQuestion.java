@@ -22,6 +22,8 @@ record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDat
 
     static RuleQuestion of(PlannedStep one, MovementRule.Stage stage) {
         boolean forPacks = stage == MovementRule.Stage.PACKS;
+        // the city tells the province, which an authorisation may name
+        boolean withCity = forPacks || stage == MovementRule.Stage.AUTHORISATION;
         Optional<PlaceInput> where = one.step.where();
         return new RuleQuestion(
                 switch (one.action()) {
@@ -30,7 +32,7 @@ record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDat
                     case Action.Unpack unpack -> ANY_UNPACKING;
                     case Action other -> other;
                 },
-                forPacks ? where : where.map(place -> new PlaceInput(place.region(), "")),
+                withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
                 where.filter(place -> one.step.act() == Act.SELL).map(place -> TimeZones.day(one.at, place.region())),
                 forPacks ? one.step.values() : Map.of());
     }
