@@ -70,7 +70,7 @@ final class ReportWalk {
         reader.getByTestId("city").fill("Hamburg");
         reader.getByTestId("region").fill("nowhere at all");
         reader.getByTestId("send").click();
-        assertThat(reader.getByTestId("faults")).containsText("We found no region of this name.");
+        assertThat(reader.getByTestId("faults")).containsText("We found no such place, or several.");
         assertThat(reader.getByTestId("city")).hasValue("Hamburg");
         reader.getByTestId("photo1").setInputFiles(new FilePayload("label.png", "image/png", picture()));
         reader.getByTestId("region").fill("DE-HH");

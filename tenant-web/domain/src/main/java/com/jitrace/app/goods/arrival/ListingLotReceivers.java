@@ -54,6 +54,11 @@ public class ListingLotReceivers {
                 .toList());
     }
 
+    /** The label of the lot with this id. */
+    public Optional<String> label(String id) {
+        return unitOfWork.inOwnDatabase(session -> lots.label(session, Sql.ascii(id)));
+    }
+
     private List<String> ids(Session session, String lot) {
         return Stream.concat(
                         Stream.of(Sql.ascii(lot)),

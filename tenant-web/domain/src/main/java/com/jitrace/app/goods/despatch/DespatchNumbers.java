@@ -15,9 +15,12 @@ public record DespatchNumbers(Session session) {
                 Sql.containing(text));
     }
 
-    /** The despatches that this organisation sent with this number or id. Two receivers can have the same number. */
+    /** The despatches that this organisation sent with this number, or with the id in "number · id". Two receivers can have the same number. */
     public List<Despatch> sentAs(String number) {
-        return Sql.of("SELECT id FROM despatch WHERE by_us AND (number = ? OR id = ?)", number, Sql.ascii(number))
+        return Sql.of(
+                        "SELECT id FROM despatch WHERE by_us AND (number = ? OR id = ?)",
+                        number,
+                        Sql.ascii(number.substring(number.lastIndexOf('·') + 1).strip()))
                 .texts(session)
                 .stream()
                 .flatMap(id -> new DespatchRows(session).find(id).stream())

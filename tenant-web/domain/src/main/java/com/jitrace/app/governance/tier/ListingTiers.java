@@ -124,6 +124,18 @@ public class ListingTiers {
                 .toList();
     }
 
+    /** Whether this partner of the brand has an account. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public boolean hasJoined(String party) {
+        return joined(unitOfWork.user().organisation()).contains(party);
+    }
+
+    private Set<String> joined(OrganisationId brand) {
+        return Set.copyOf(unitOfWork.inControlDatabase(Sql.of(
+                "SELECT p.id FROM party p WHERE p.tenant_id = ? AND EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id)",
+                brand.value())::texts));
+    }
+
     /** The items that lie with partners whose authorisations have all ended. */
     @Allowed(Role.BRAND_ADMIN)
     public long strandedItems() {
@@ -136,9 +148,7 @@ public class ListingTiers {
     private Directory directory(OrganisationId brand, boolean own) {
         String name = organisations.find(brand).map(Organisation::name).orElse("");
         List<Partner> all = partners.all(brand);
-        Set<String> joined = Set.copyOf(unitOfWork.inControlDatabase(Sql.of(
-                "SELECT p.id FROM party p WHERE p.tenant_id = ? AND EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id)",
-                brand.value())::texts));
+        Set<String> joined = joined(brand);
         Sql items = Sql.of(
                 "SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' GROUP BY 1");
         return unitOfWork.inDatabaseOf(

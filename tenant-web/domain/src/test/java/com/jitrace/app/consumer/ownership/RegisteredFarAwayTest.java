@@ -74,8 +74,8 @@ class RegisteredFarAwayTest {
                         party,
                         Optional.of(TestChannel.LYON)))));
 
-        assertThat(far.claim(HiddenCodes.of(far.item().issued()), "CN-SH", ""))
-                .isEqualTo(OwnerRefusal.CONTRADICTS_RECORD.answer());
+        // the dealer records nothing, so the distance refuses nobody
+        done(far.claim(HiddenCodes.of(far.item().issued()), "CN-SH", ""));
         done(byPost.claim(HiddenCodes.of(byPost.item().issued()), "DE-BY", ""));
 
         assertThat(alerts(byPost)).isEmpty();

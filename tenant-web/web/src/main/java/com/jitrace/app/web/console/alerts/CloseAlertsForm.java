@@ -72,7 +72,8 @@ public class CloseAlertsForm {
         long closed = outcomes.getOrDefault(CaseOutcome.DONE, 0L);
         return closed == 0
                 ? shell.refuse(shell.say("alerts.none-ticked"))
-                : shell.go("alerts", "alerts.closed", closed, outcomes.getOrDefault(CaseOutcome.ALREADY_DECIDED, 0L));
+                : shell.go(
+                        here.again(), "alerts.closed", closed, outcomes.getOrDefault(CaseOutcome.ALREADY_DECIDED, 0L));
     }
 
     public String getDecision() {

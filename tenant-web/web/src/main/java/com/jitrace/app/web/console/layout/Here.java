@@ -69,6 +69,11 @@ public class Here {
         return address(parameters().stream());
     }
 
+    /** This page with its filters, for {@link Shell#go}. */
+    public String again() {
+        return address().replace(Menu.address(page()), page());
+    }
+
     /** This address with one parameter changed; another order or tab begins at the first page. */
     public String with(String name, Object value) {
         return address(Stream.concat(

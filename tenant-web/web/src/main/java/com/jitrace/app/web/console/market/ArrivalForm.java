@@ -29,7 +29,7 @@ public class ArrivalForm {
         long items = deliveries.confirm(parts[0], parts[1]).orElse(0L);
         return items == 0
                 ? shell.refuse(shell.say("arrival.nothing"))
-                : shell.go(here.page().equals("case") ? "alerts" : here.page(), "arrival.confirmed", items);
+                : shell.go(here.page().equals("case") ? "alerts" : here.again(), "arrival.confirmed", items);
     }
 
     public @Nullable String silence(String party) {
@@ -41,6 +41,6 @@ public class ArrivalForm {
     }
 
     private @Nullable String after(boolean saved) {
-        return saved ? shell.go(here.page(), "arrival.saved") : shell.refuse(shell.say("tiers.unknown"));
+        return saved ? shell.go(here.again(), "arrival.saved") : shell.refuse(shell.say("tiers.unknown"));
     }
 }

@@ -35,6 +35,11 @@ public class LotReceiversView {
         return shipments;
     }
 
+    /** Links name a lot by its id. Only for a lot with shipments. */
+    public String label() {
+        return receivers.label(here.text("of")).orElse(here.text("of"));
+    }
+
     public boolean isCut() {
         return shipments().size() == ListingLotReceivers.SHIPMENTS_MAX;
     }

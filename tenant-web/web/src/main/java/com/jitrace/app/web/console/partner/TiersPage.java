@@ -70,4 +70,9 @@ public class TiersPage {
                 ? shell.say("partners.everywhere")
                 : phrases.some(row.regions().stream().map(phrases::region).toList());
     }
+
+    /** Whether anybody can read a question to this partner. */
+    public boolean hasJoined(String party) {
+        return tiers.hasJoined(party);
+    }
 }
