@@ -10,7 +10,7 @@ const FOUNDATION = ['code', 'state', 'journey', 'block', 'signed', 'genesis'];
 export function write(words, {steps, facts, proved}) {
   if (!proved.steps || steps.some(step => FOUNDATION.includes(step.id) && step.result !== 'ok')) return;
   const box = document.getElementById('check-proved'), list = element('ol', '');
-  const country = region => `${new Intl.DisplayNames(language, {type: 'region'}).of(region.slice(0, 2))} (${region})`;
+  const country = region => new Intl.DisplayNames(language, {type: 'region'}).of(region.slice(0, 2)) + (region.endsWith('-ZZZ') ? '' : ` (${region})`);
   list.append(...proved.steps.map(step => element('li',
     [words['act.' + step.act], step.day, step.city, step.region && country(step.region)].filter(Boolean).join(' · '))));
   const when = new Date(facts.time).toLocaleString(language, {dateStyle: 'long', timeStyle: 'short'});

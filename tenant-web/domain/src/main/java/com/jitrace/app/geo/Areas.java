@@ -1,7 +1,9 @@
 package com.jitrace.app.geo;
 
+import com.jitrace.app.text.Language;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,28 @@ public final class Areas {
     /** Whether it is a known country or region. */
     public static boolean known(String area) {
         return Regions.known(area) || Countries.known(fromChain(area));
+    }
+
+    /** Whether it is a known region, or a country as {@link #onChain} writes it. */
+    public static boolean knownOnChain(String code) {
+        return known(code) && !Countries.known(code);
+    }
+
+    /** The region with this code or name, or else the country with this name, as an entry has it. */
+    public static Optional<String> readForChain(String typed) {
+        return Regions.read(typed).or(() -> Countries.named(typed).map(Areas::onChain));
+    }
+
+    /** The text for a form's field, like "DE-HH · Hamburg, Germany", which {@link TypedPlace} reads back. */
+    public static String asTyped(String area, Language language) {
+        return fromChain(area) + " · " + Regions.name(area, language);
+    }
+
+    /** The regions in an area and around it. */
+    public static List<String> overlapping(String area) {
+        return Regions.codesOf(country(area))
+                .filter(region -> overlap(area, region))
+                .toList();
     }
 
     /** The code itself and the regions around it, the smallest first. */

@@ -162,9 +162,25 @@ public final class Cities {
                 .map(Entry::city);
     }
 
-    /** The average position of a region's cities; empty for a region without one. */
-    public static Optional<Point> centre(String region) {
-        return Optional.ofNullable(Loaded.CENTRES.get(Areas.mainRegion(region)));
+    /** The average position of a region's cities, or of a country's regions; empty without a city. */
+    public static Optional<Point> centre(String area) {
+        List<Point> centres = centres(area);
+        return centres.isEmpty()
+                ? Optional.empty()
+                : Optional.of(centres.stream()
+                        .collect(Collectors.teeing(
+                                Collectors.averagingDouble(Point::latitude),
+                                Collectors.averagingDouble(Point::longitude),
+                                Point::new)));
+    }
+
+    /** The centre of a region, or those of a country's regions. */
+    static List<Point> centres(String area) {
+        return (Countries.known(Areas.fromChain(area))
+                        ? Regions.codesOf(Areas.country(area))
+                        : Stream.of(Areas.mainRegion(area)))
+                .flatMap(region -> Stream.ofNullable(Loaded.CENTRES.get(region)))
+                .toList();
     }
 
     /** For each region, the cells of a quarter of a degree in which it has cities: row·1440 + column, counted from the south-west, ascending. */

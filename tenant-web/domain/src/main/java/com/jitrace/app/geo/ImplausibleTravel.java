@@ -68,9 +68,12 @@ public final class ImplausibleTravel {
                 .map(km -> new Jump(from, to, Math.round(km), millis / MINUTE_MILLIS));
     }
 
-    /** The distance between the middles of two ISO 3166-2 regions; empty if one has no known city. */
+    /** The distance between the middles of two regions, of a country the nearest; empty if one has no known city. */
     public static Optional<Double> kilometres(String region, String otherRegion) {
-        return Cities.centre(region).flatMap(one -> Cities.centre(otherRegion).map(other -> kilometres(one, other)));
+        List<Cities.Point> others = Cities.centres(otherRegion);
+        return Cities.centres(region).stream()
+                .flatMap(one -> others.stream().map(other -> kilometres(one, other)))
+                .min(Double::compare);
     }
 
     /** The distance along a great circle. */

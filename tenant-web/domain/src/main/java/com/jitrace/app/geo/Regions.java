@@ -167,6 +167,10 @@ public final class Regions {
         return Indexed.USUAL.getOrDefault(Spelling.fold(typed), List.of());
     }
 
+    static Stream<String> codesOf(String country) {
+        return NAMES.keySet().stream().filter(code -> code.startsWith(country));
+    }
+
     /** The region around this one, or "". */
     static String parent(String code) {
         String[] columns = NAMES.get(code);

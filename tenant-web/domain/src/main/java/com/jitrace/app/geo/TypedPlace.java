@@ -99,9 +99,10 @@ public record TypedPlace(String region, String city, String country) {
         return area + "-" + region.strip().toUpperCase(Locale.ROOT);
     }
 
-    /** A code is taken as it is, also from a suggestion like "DE-HH · Hamburg, Germany". */
+    /** A code is taken as it is, also from a suggestion like "DE-HH · Hamburg, Germany" or "FR · France". */
     private Optional<String> code() {
-        return Regions.code(Spelling.plain(region).split("[\\s·,]+", 2)[0])
+        String first = Spelling.plain(region).split("[\\s·,]+", 2)[0];
+        return Regions.code(region.contains("·") ? Areas.onChain(first) : first)
                 .filter(Areas::known)
                 .map(Areas::fromChain);
     }

@@ -41,6 +41,22 @@ class AreasTest {
         assertThat(Regions.name(Areas.onChain("FR"), Language.ENGLISH)).isEqualTo("France");
     }
 
+    @ParameterizedTest
+    @CsvSource({"FR,FR", "FR-ZZZ,FR", "CA,CA", "ES-B,ES-B"})
+    void aFormReadsBackThePlaceThatItShows(String stored, String read) {
+        assertThat(new TypedPlace(Areas.asTyped(stored, Language.CHINESE), "").certain())
+                .contains(read);
+    }
+
+    @Test
+    void aCountryIsOnTheMapAndAsFarAwayAsItsNearestRegion() {
+        assertThat(Cities.centre("FR-ZZZ").orElseThrow().latitude()).isBetween(45.0, 48.0);
+        assertThat(ImplausibleTravel.kilometres("US-ZZZ", "US-HI")).contains(0.0);
+        assertThat(ImplausibleTravel.kilometres("FR-ZZZ", "CN-SH").orElseThrow())
+                .isBetween(8_500.0, 9_500.0);
+        assertThat(Areas.readForChain("France").filter(Areas::knownOnChain)).contains("FR-ZZZ");
+    }
+
     /** The table of further names has the cities from 15,000 inhabitants. */
     @Test
     void eachLargeCityHasARegionIfItsCountryHasAny() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.Regions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -10,12 +10,12 @@ import java.util.Optional;
 /**
  * Where and when a buyer says the item was bought.
  *
- * @param region ISO 3166-2
+ * @param region ISO 3166-2, or a country like FR-ZZZ
  * @param city a known city of that region, or ""; no free text, because each reader of the code sees it
  */
 public record Purchase(String region, String city, LocalDate day) {
     Optional<OwnerRefusal> fault(OwnableItem item) {
-        if (!Regions.known(region)
+        if (!Areas.knownOnChain(region)
                 || !(city.isEmpty()
                         || Cities.named(city).stream()
                                 .anyMatch(known -> known.region().equals(region)

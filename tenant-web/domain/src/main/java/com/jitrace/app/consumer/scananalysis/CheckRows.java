@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,7 +134,7 @@ final class CheckRows {
                 concern.name(),
                 item.productId(),
                 item.lot(),
-                item.way().lastRegion(),
+                Areas.fromChain(item.way().lastRegion()),
                 check.epochDay(),
                 abroad));
         return fits

@@ -32,7 +32,11 @@ public record ItemWay(
 
     /** Whether a region or country has a part in the territory. */
     public boolean covers(String region) {
-        return Areas.overlap(territory, region);
+        // Hong Kong and Macao are named and guessed as such, so China alone means the mainland
+        return territory.stream()
+                .filter(area ->
+                        !region.equals("CN") || !Set.of("CN-HK", "CN-MO").contains(area))
+                .anyMatch(area -> Areas.overlap(area, region));
     }
 
     /** Whether an ISO 3166-2 region is in the country of the last entry, or of a part of the territory. */

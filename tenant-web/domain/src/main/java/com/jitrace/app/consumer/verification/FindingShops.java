@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRows;
@@ -72,14 +73,16 @@ public class FindingShops {
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
                 .toList();
+        // for a whole country, no shop is near
+        List<String> places = Regions.known(region) ? Areas.overlapping(region) : List.of(Areas.country(region));
         SiteRows sites = new SiteRows(session);
         List<Site> shops = sites.where(
-                Sql.of("kind = 'SHOP' AND region = ? AND closed = 0 AND (party = '' OR party IN (?))", region, here),
+                Sql.of("kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))", places, here),
                 SHOPS_MAX + 1);
         List<Site> online = sites.where(
                 Sql.of(
                         "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
-                        region.substring(0, 2) + "-%",
+                        Areas.country(region) + "%",
                         here),
                 ONLINE_SHOPS_MAX);
         return new Shops(

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.outbound.OutboundFailure;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -123,7 +123,7 @@ class RouteFormCheck {
                         value.length() >= HOOK_SECRET_CHARACTERS_MIN && value.matches("[!-~]+"),
                         "routes.form.hook-secret",
                         HOOK_SECRET_CHARACTERS_MIN);
-            case "region" -> unless(Regions.read(value).isPresent(), "routes.form.region");
+            case "region" -> unless(Areas.readForChain(value).isPresent(), "routes.form.region");
             case "since" -> unless(isDay(value), "routes.form.day");
             default -> Optional.empty();
         };

@@ -2,6 +2,7 @@ package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.KnownNames;
@@ -53,9 +54,11 @@ public class SummingUp {
         this.clock = clock;
     }
 
-    /** By ISO 3166-2 region; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
+    /** By region or country; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
     public Map<String, Figures> byRegion(Cut cut) {
-        return read(goods(placeOfGoods(), cut), sales("place", cut), checks("place", cut));
+        return read(goods(placeOfGoods(), cut), sales("place", cut), checks("place", cut)).entrySet().stream()
+                .collect(
+                        Collectors.toMap(place -> Areas.fromChain(place.getKey()), Map.Entry::getValue, Figures::plus));
     }
 
     /** By party id. Goods on the way count for their receiver. */

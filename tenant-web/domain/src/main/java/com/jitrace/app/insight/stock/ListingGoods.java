@@ -123,8 +123,12 @@ public class ListingGoods {
         return databases
                 .of(
                         user.required().organisation(),
-                        Sql.of("SELECT DISTINCT place FROM rm_holding WHERE place > ''")::texts)
+                        session -> Sql.of(
+                                        "SELECT DISTINCT ? FROM rm_holding",
+                                        arrivals().place(session))
+                                .texts(session))
                 .stream()
+                .filter(place -> !place.isEmpty())
                 .map(region -> region.substring(0, 2))
                 .distinct()
                 .toList();

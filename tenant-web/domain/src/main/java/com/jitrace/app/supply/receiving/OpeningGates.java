@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -60,7 +60,7 @@ public class OpeningGates {
                 || wish.site().length() > GateRequest.TEXT_CHARACTERS_MAX) {
             return new NotOpened("receiving.gate-name");
         }
-        if (!Regions.known(wish.region())) {
+        if (!Areas.knownOnChain(wish.region())) {
             return new NotOpened("receiving.gate-region");
         }
         if (wish.products().isEmpty() || wish.products().size() > GateRequest.PRODUCTS_MAX) {

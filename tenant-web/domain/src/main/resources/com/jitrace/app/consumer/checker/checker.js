@@ -76,9 +76,7 @@ function printFacts({ brand, product, owner, reasons }, status) {
   ];
   console.log(`issued by ${brand} for ${product.name}`.replace(/\p{Cc}/gu, ' '));
   warnings.filter(Boolean).forEach(warning => console.log('warning: ' + warning));
-  console.log(
-    'not checked: The proof does not cover the lot, its dates, the certificate number, the headline, checks or marks.',
-  );
+  console.log('not checked: The proof does not cover the lot, its dates, the certificate number, the headline, checks or marks.');
   console.log('No proof shows that this label is on the right item.');
 }
 

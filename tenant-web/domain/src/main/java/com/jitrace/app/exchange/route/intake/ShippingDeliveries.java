@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
@@ -89,7 +89,7 @@ class ShippingDeliveries {
             LabelLookup.FoundLabels goods,
             Map<OrganisationId, String> receivers) {
         Optional<PlaceInput> where =
-                Regions.read(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
+                Areas.readForChain(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
         DespatchAdvice advice = DespatchAdvice.of(delivery.order(), delivery.number());
         CheckedSteps checked = movements.check(goods.rows((row, label) -> new Step(
                 row,

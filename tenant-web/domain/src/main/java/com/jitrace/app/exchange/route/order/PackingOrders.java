@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.DueRoutes;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteRows;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
@@ -98,7 +98,7 @@ public class PackingOrders {
             return NotPacked.because("routes.too-many-goods", ShopOrder.ITEMS_MAX);
         }
         ShopOrder order = open.get();
-        Optional<String> where = order.region().isEmpty() ? Regions.read(region) : Optional.of(order.region());
+        Optional<String> where = order.region().isEmpty() ? Areas.readForChain(region) : Optional.of(order.region());
         if (where.isEmpty()) {
             return NotPacked.because("routes.form.region");
         }

@@ -4,6 +4,7 @@ import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.GoodsFlow;
 import com.jitrace.app.channel.flow.OutsideItems;
 import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Outline;
 import com.jitrace.app.geo.Outline.Box;
 import com.jitrace.app.geo.Outlines;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lays out the {@link ChannelMap} of one view. */
 final class MapDrawing {
@@ -43,7 +45,7 @@ final class MapDrawing {
         this.view = view;
         this.texts = texts;
         for (PlaceSum sum : places) {
-            Outlines.find(sum.place()).filter(view::shows).ifPresent(outline -> {
+            outline(sum.place()).filter(view::shows).ifPresent(outline -> {
                 sums.put(sum.place(), sum);
                 checked.add(outline);
             });
@@ -52,6 +54,17 @@ final class MapDrawing {
                 .mapToLong(sum -> sum.checks().all())
                 .max()
                 .orElse(0));
+    }
+
+    /** A country has a path only on the map of the world. */
+    private static Optional<Outline> outline(String place) {
+        return Outlines.find(place)
+                .map(found -> Outlines.world().stream()
+                        .filter(country -> country.code().equals(place))
+                        .findFirst()
+                        .map(country ->
+                                new Outline(place, found.kind(), found.x(), found.y(), found.box(), country.path()))
+                        .orElse(found));
     }
 
     /** Empty while no check has a place. */
@@ -84,16 +97,25 @@ final class MapDrawing {
                 shades);
     }
 
-    /** Districts lie over their regions, and marked borders over those of the neighbours. */
+    /** Regions lie over their countries, districts over their regions, and marked borders over those of the neighbours. */
     private List<ChannelMap.Area> areas(List<Outline> parts) {
-        return parts.stream()
-                .filter(part -> part.kind() == Outline.Kind.REGION
-                        || (part.kind() == Outline.Kind.DISTRICT && sums.containsKey(part.code())))
+        return Stream.concat(
+                        checked.stream().filter(one -> one.kind() == Outline.Kind.COUNTRY && !isSmall(one)),
+                        parts.stream().filter(this::isDrawn))
                 .sorted(Comparator.comparing(Outline::kind)
                         .thenComparing(part -> sum(part).outside().items() > 0)
                         .thenComparing(part -> sums.containsKey(part.code())))
                 .map(part -> new ChannelMap.Area(part.code(), part.path(), style(part), title(part)))
                 .toList();
+    }
+
+    /** A region without checks must not hide those of its whole country. */
+    private boolean isDrawn(Outline part) {
+        return switch (part.kind()) {
+            case REGION -> sums.containsKey(part.code()) || !sums.containsKey(Areas.country(part.code()));
+            case DISTRICT -> sums.containsKey(part.code());
+            case COUNTRY, AT_SEA -> false;
+        };
     }
 
     private boolean isSmall(Outline region) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.form;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.text.Language;
@@ -26,7 +26,7 @@ public final class PlaceForm {
     }
 
     public void show(PlaceInput place, Language language) {
-        region = place.region() + " · " + Regions.name(place.region(), language);
+        region = Areas.asTyped(place.region(), language);
         city = place.city();
         shown = List.of(region, city);
     }
@@ -37,7 +37,8 @@ public final class PlaceForm {
             return false;
         }
         List<Cities.City> cities = Cities.called(city);
-        return !cities.isEmpty() && cities.stream().noneMatch(one -> region.startsWith(one.region() + " "));
+        return !cities.isEmpty()
+                && cities.stream().noneMatch(one -> Areas.overlap(region.split(" ", 2)[0], one.region()));
     }
 
     /** The text that was not understood. */

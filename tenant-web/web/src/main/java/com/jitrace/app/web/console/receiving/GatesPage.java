@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.receiving;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.ListingProducts;
@@ -93,7 +94,7 @@ public class GatesPage {
 
     /** The typed region, else the regions with a city of that name. */
     private List<String> regions() {
-        return Regions.read(region)
+        return Areas.readForChain(region)
                 .map(List::of)
                 .orElseGet(() -> Cities.called(region).stream()
                         .map(Cities.City::region)

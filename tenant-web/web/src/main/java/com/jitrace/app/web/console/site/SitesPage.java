@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.site;
 
-import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
@@ -48,8 +48,7 @@ public class SitesPage {
         for (Site site : list.chosen()) {
             name = site.name();
             kind = site.kind().name();
-            region = site.region() + " · "
-                    + Regions.name(site.region(), shell.text().language());
+            region = Areas.asTyped(site.region(), shell.text().language());
             city = site.city();
             gln = site.gln();
             link = site.link();

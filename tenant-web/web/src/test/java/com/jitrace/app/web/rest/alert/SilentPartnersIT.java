@@ -12,10 +12,12 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.Reporting;
+import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.insight.numbers.Figures;
 import com.jitrace.app.insight.numbers.SummingUp;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -273,6 +275,38 @@ class SilentPartnersIT {
                         .isTrue());
         assertThat(alerts()).extracting(alert -> alert.getInt("times")).containsExactly(2, 1);
         assertThat(Shoppers.read(jars, 0, "ES-MD").label()).isEqualTo("Open question");
+    }
+
+    @Test
+    void goodsForHongKongAreDivertedOnTheMainland() {
+        Batch jars = shipped(admit(Body.EMPTY, "Hong Kong"), 12);
+
+        Shoppers.scan(jars, 0, 1, "CN-HK");
+        Shoppers.scan(jars, 2, 11, "CN");
+
+        assertThat(only("DIVERSION").getInt("items")).isEqualTo(10);
+    }
+
+    @Test
+    void aCountryHasOneRowOfNumbersAndABuyerFindsItsOnlineShopAndTheShopsOfAProvince() {
+        Batch jars = BRAND.issued(product, 2);
+        BRAND.admin.record("releases", jars.all().in("France"));
+        BRAND.admin
+                .post("sites", Body.of("name", "Web").and("kind", "ONLINE_SHOP").in("FR"))
+                .expect(200);
+        BRAND.admin
+                .post("sites", Body.of("name", "Marais").and("kind", "SHOP").in("FR-75C"))
+                .expect(200);
+
+        Shoppers.scan(jars, 0, 0, "FR");
+
+        assertThat(APPLICATION
+                        .the(FindingShops.class)
+                        .near(Shoppers.read(jars, 1, "FR-IDF").verdict())
+                        .first())
+                .extracting(Site::name)
+                .containsExactly("Marais", "Web");
+        assertThat(numbers()).isEqualTo(Map.of("FR", new Figures(2, 0, 0, 0, 1)));
     }
 
     private static String admit(Body names, String place) {
