@@ -13,7 +13,7 @@ public record LotDays(Optional<LocalDate> made, Optional<LocalDate> expires, Opt
     public static final LotDays NONE = new LotDays(Optional.empty(), Optional.empty(), Optional.empty());
 
     /** Each is an ISO day or "". */
-    static LotDays of(String made, String expires, String bestBefore) {
+    public static LotDays of(String made, String expires, String bestBefore) {
         return new LotDays(day(made), day(expires), day(bestBefore));
     }
 

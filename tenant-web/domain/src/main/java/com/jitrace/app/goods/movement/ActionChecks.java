@@ -58,7 +58,10 @@ class ActionChecks {
 
     private Optional<Refusal> ofRelease(Draft draft, PlannedStep one, Action.Release release) {
         if (release.lot().isEmpty()) {
-            return release.days().expires().map(day -> new Refusal("", "capture.expiry-needs-lot"));
+            return release.days()
+                    .expires()
+                    .or(release.days()::bestBefore)
+                    .map(day -> new Refusal("", "capture.expiry-needs-lot"));
         }
         String lot = release.lot().get();
         String key = Draft.lotKey(one.products(), lot);

@@ -37,6 +37,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -164,8 +165,9 @@ class MovementPlanner {
 
     /** Releases the items that are not released yet, if that is the only obstacle. */
     private MovementPlan releaseAndPack(SignedIn who, PackGoods command) {
-        MovementPlan plan = pack(who, List.of(), command);
-        List<Step> releases = new ArrayList<>();
+        List<Refusal> faults = new ArrayList<>();
+        List<Step> releases = new ArrayList<>(labelledReleases(who, command, faults::add));
+        MovementPlan plan = faults.isEmpty() ? pack(who, releases, command) : new MovementPlan.Refused(faults);
         // an answer names only the first refusals
         while (plan instanceof MovementPlan.Refused(List<Refusal> refusals)
                 && refusals.stream().allMatch(refusal -> refusal.code().equals(BlockReason.NOT_RELEASED.code()))) {
@@ -179,6 +181,31 @@ class MovementPlanner {
             plan = pack(who, releases, command);
         }
         return plan;
+    }
+
+    /** One for each item that is not released yet, and whose scanned label has a lot or days. */
+    private List<Step> labelledReleases(SignedIn who, PackGoods command, Consumer<Refusal> faults) {
+        if (!(command.contents() instanceof Selection.Codes(List<String> typed))
+                || typed.size() > Selection.Codes.CODES_MAX) {
+            return List.of();
+        }
+        Action.Release plain = Action.Release.of("", LotDays.NONE);
+        List<Step> steps = typed.stream()
+                .filter(text -> LabelText.code(text).isPresent())
+                .map(text -> new Step(
+                        0,
+                        LabelledRelease.of(plain, LabelText.of(text), faults),
+                        new Selection.Codes(List.of(text)),
+                        command.where()))
+                .filter(step -> !step.action().equals(plain))
+                .toList();
+        CheckedSteps checked = checker.check(who.organisation(), steps);
+        checked.refused().stream()
+                .map(CheckedSteps.RefusedStep::refusal)
+                .filter(refusal -> !refusal.code().equals(BlockReason.RELEASED.code()))
+                .distinct()
+                .forEach(faults);
+        return checked.accepted();
     }
 
     /** The items are checked as one case first, so that a refusal uses up no numbers. */

@@ -2,13 +2,10 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
@@ -113,15 +110,14 @@ class CheckingPackings {
         return new Plan(packing, new TreeMap<>(refusals(packing)));
     }
 
-    /** Why one item cannot be packed, before its case has a number. A station releases with its own lot, so the label must not name another. */
-    Optional<Refusal> ofItem(IssuedItem item, LabelText label, String lot, Optional<PlaceInput> where) {
-        List<Refusal> refusals = new ArrayList<>();
-        Action.Release release = LabelledRelease.of(Action.Release.of(lot, LotDays.NONE), label, refusals::add);
+    /** Why one item cannot be packed, before its case has a number. A station releases only with its own lot. */
+    Optional<Refusal> ofItem(IssuedItem item, Action.Release release, String lot, Optional<PlaceInput> where) {
+
         Selection one = Selection.Found.of(item);
         Action anyCase = new Action.Pack(unitOfWork.newId(), Action.Pack.Target.NEW, Optional.empty(), false);
         CheckedSteps checked =
                 movements.check(List.of(new Step(1, release, one, where), new Step(1, anyCase, one, where)));
-        refusals.addAll(refusals(checked).values());
+        List<Refusal> refusals = new ArrayList<>(refusals(checked).values());
         if (checked.refused().isEmpty() && lot.isEmpty()) {
             release.lot()
                     .ifPresent(printed -> refusals.add(new Refusal("", "line.lot-on-label").withArguments(printed)));

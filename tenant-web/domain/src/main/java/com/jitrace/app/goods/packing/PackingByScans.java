@@ -8,6 +8,7 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Allowed;
@@ -15,6 +16,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +68,9 @@ public class PackingByScans {
                 return refused("line.started");
             }
             row(session)
-                    .write(new Station(setup, Station.Awaited.ITEM, List.of(), List.of(), List.of()), unitOfWork.now());
+                    .write(
+                            new Station(setup, Station.Awaited.ITEM, List.of(), LotDays.NONE, List.of(), List.of()),
+                            unitOfWork.now());
             return List.of();
         });
     }
@@ -130,9 +134,15 @@ public class PackingByScans {
                 && own.values().stream().anyMatch(other -> !other.productId().equals(item.productId()))) {
             return refused("line.other-product");
         }
-        return checking.ofItem(item, LabelText.of(text), setup.lot(), setup.where())
+        List<Refusal> ofLabel = new ArrayList<>();
+        Action.Release release = LabelledRelease.of(station.release(), LabelText.of(text), ofLabel::add);
+        // without a lot, a case can mix released items of several lots
+        Station next = station.withItems(codes).withDays(setup.lot().isEmpty() ? LotDays.NONE : release.days());
+        return ofLabel.stream()
+                .findFirst()
+                .or(() -> checking.ofItem(item, release, setup.lot(), setup.where()))
                 .map(List::of)
-                .orElseGet(() -> advance(station, station.withItems(codes), List.of()));
+                .orElseGet(() -> advance(station, next, List.of()));
     }
 
     private List<Refusal> label(Station station, Sscc number) {
@@ -142,12 +152,8 @@ public class PackingByScans {
         Station.Setup setup = station.setup();
         boolean isCase = station.awaits() == Station.Awaited.CASE_LABEL;
         List<PackedItem> items = IntStream.range(0, station.items().size())
-                .mapToObj(at -> new PackedItem(
-                        at + 1,
-                        station.items().get(at),
-                        number,
-                        Optional.empty(),
-                        Action.Release.of(setup.lot(), LotDays.NONE)))
+                .mapToObj(at ->
+                        new PackedItem(at + 1, station.items().get(at), number, Optional.empty(), station.release()))
                 .toList();
         CheckingPackings.Plan plan = isCase
                 ? checking.ofItems(items, checking.ownItems(station.items()), setup.where())

@@ -1,7 +1,9 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.text.Texts;
@@ -13,10 +15,12 @@ import java.util.stream.Stream;
  * One person's progress in packing by scans: items → the case's label → more cases → the pallet's label.
  *
  * @param items in the open case; nothing is recorded of them yet
+ * @param days that the labels of those items carry
  * @param cases closed, and waiting on the open pallet
  * @param closed the last cases and pallets, newest first
  */
-public record Station(Setup setup, Awaited awaits, List<Code> items, List<Sscc> cases, List<Sscc> closed) {
+public record Station(
+        Setup setup, Awaited awaits, List<Code> items, LotDays days, List<Sscc> cases, List<Sscc> closed) {
     static final int ITEMS_PER_CASE_MAX = 500;
     static final int CASES_PER_PALLET_MAX = 500;
 
@@ -52,13 +56,23 @@ public record Station(Setup setup, Awaited awaits, List<Code> items, List<Sscc> 
         return holding(now, cases, closed);
     }
 
+    Station withDays(LotDays now) {
+        return new Station(setup, awaits, items, now, cases, closed);
+    }
+
+    /** For the items of the open case that are not released yet. */
+    Action.Release release() {
+        return Action.Release.of(setup.lot(), days);
+    }
+
     Station withCases(List<Sscc> now) {
         return holding(items, now, closed);
     }
 
     /** Asks for the label of the open case or, without one, of the pallet. */
     Station closing() {
-        return new Station(setup, items.isEmpty() ? Awaited.PALLET_LABEL : Awaited.CASE_LABEL, items, cases, closed);
+        return new Station(
+                setup, items.isEmpty() ? Awaited.PALLET_LABEL : Awaited.CASE_LABEL, items, days, cases, closed);
     }
 
     /** After the awaited unit was recorded with this number. */
@@ -73,7 +87,8 @@ public record Station(Setup setup, Awaited awaits, List<Code> items, List<Sscc> 
     }
 
     private Station holding(List<Code> newItems, List<Sscc> newCases, List<Sscc> newClosed) {
-        Station open = new Station(setup, Awaited.ITEM, newItems, newCases, newClosed);
+        Station open = new Station(
+                setup, Awaited.ITEM, newItems, newItems.isEmpty() ? LotDays.NONE : days, newCases, newClosed);
         boolean full = newItems.size() == setup.itemsPerCase()
                 || (!newCases.isEmpty() && newCases.size() == setup.casesPerPallet());
         return full ? open.closing() : open;

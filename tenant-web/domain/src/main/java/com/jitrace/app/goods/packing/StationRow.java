@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -26,7 +27,7 @@ record StationRow(Session session, String account) {
     void write(Station station, long now) {
         Station.Setup setup = station.setup();
         Sql.of(
-                        "REPLACE INTO packing_station (account_id, items_per_case, cases_per_pallet, numbered, lot, region, city, awaits, items, cases, closed, changed_at) VALUES (?)",
+                        "REPLACE INTO packing_station (account_id, items_per_case, cases_per_pallet, numbered, lot, region, city, awaits, items, made_on, expires_on, best_before, cases, closed, changed_at) VALUES (?)",
                         List.of(
                                 account,
                                 setup.itemsPerCase(),
@@ -37,6 +38,9 @@ record StationRow(Session session, String account) {
                                 setup.where().map(PlaceInput::city).orElse(""),
                                 station.awaits().name(),
                                 joined(station.items(), Code::value),
+                                LotDays.text(station.days().made()),
+                                LotDays.text(station.days().expires()),
+                                LotDays.text(station.days().bestBefore()),
                                 joined(station.cases(), Sscc::value),
                                 joined(station.closed(), Sscc::value),
                                 now))
@@ -57,6 +61,7 @@ record StationRow(Session session, String account) {
                         PlaceInput.read(row.getString("region"), row.getString("city"))),
                 Station.Awaited.valueOf(row.getString("awaits")),
                 split(row.getString("items"), Code::new),
+                LotDays.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
                 split(row.getString("cases"), Sscc::new),
                 split(row.getString("closed"), Sscc::new));
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -126,6 +128,23 @@ class StepListsTest {
 
     private static List<String> read(TestChannel wine, Sql query) {
         return APPLICATION.the(Databases.class).of(wine.brand().id(), query::texts);
+    }
+
+    @Test
+    void itemsThatAreReleasedWithTheirPackingKeepTheLotOfTheirLabels() {
+        TestChannel wine = TestChannel.of("Labelled");
+        String gtin = read(wine, Sql.of("SELECT gtin FROM product WHERE id = ?", wine.product()))
+                .getFirst();
+        String printed = "(01)" + gtin + "(17)390131(10)B20(21)";
+        Selection scans = new Selection.Codes(
+                List.of(printed + wine.code(60), printed + wine.code(61), wine.code(62), wine.code(0)));
+
+        TestChannel.certified(wine.asBrand(() -> MOVEMENTS.record(
+                new ReleaseAndPackGoods(new PackGoods(scans, Optional.empty(), Optional.empty(), LYON)))));
+
+        assertThat(read(wine, Sql.of("""
+                SELECT CONCAT_WS(' ', r.first_index, r.last_index, l.expires_on)
+                FROM rm_run r JOIN production_lot l ON l.id = r.lot WHERE r.ref = ? AND l.label = 'B20'""", wine.ref()))).containsExactly("60 61 2039-01-31");
     }
 
     @Test

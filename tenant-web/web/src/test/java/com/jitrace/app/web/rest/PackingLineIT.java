@@ -209,6 +209,20 @@ class PackingLineIT {
     }
 
     @Test
+    void aStationKeepsTheExpiryOfItsScans() {
+        Batch drops = BRAND.issued(BRAND.product("Drops"), 2);
+        String printed = "(01)" + drops.gtin() + "(17)%s(10)B19(21)%s";
+        BRAND.user.post(STATION, Body.of("itemsPerCase", 2).and("lot", "B19")).expect(200);
+        scan(printed.formatted("390131", drops.code(0))).expect(200);
+        assertThat(scan(printed.formatted("400131", drops.code(1))).faults()).containsExactly("capture.other-day");
+        scan(drops.code(1)).expect(200);
+        scan(label()).expect(200);
+        TestApplication.running().settle();
+
+        assertThat(lotOf(drops)).isEqualTo("B19 2 2039-01-31");
+    }
+
+    @Test
     void aRejectedRowIsNotReleasedAndAnUnclearStatusIsAskedAbout() {
         Batch wine = BRAND.issued(WINE, 2);
         String box = "," + label() + ",";
