@@ -10,15 +10,15 @@ public enum RowStatus {
     GOOD(
             "ok|good|pass(ed)?|accepted|valid|active|open|released|unrestricted|printed|verified|commissioned|packed|aggregated|shipped|delivered|received|sold|paid|completed?|done|success",
             "合格|正常|成功|通过|有效|启用|营业中?|已?(完成|放行|打印|装箱|发货|收货|售出?)",
-            "io|gut|aktiv|offen|frei(gegeben)?|gedruckt|verpackt|geliefert|verkauft",
-            "bon|conforme|accepte|actif|ouvert|libere|livre|vendu",
-            "bueno|correcto|aceptado|activo|abierto|liberado|entregado|vendido"),
+            "io|gut|aktiv|offen|frei(gegeben)?|gedruckt|verpackt|versendet|versandt|geliefert|erhalten|verkauft|bezahlt|abgeschlossen",
+            "bon|conforme|actif|(accepte|ouvert|libere|expedie|livre|recu|vendu|paye)e?",
+            "(buen|correct|aceptad|activ|abiert|liberad|enviad|entregad|recibid|vendid|pagad)[oa]"),
     BAD(
-            "nok|ng|notok|bad|fail(ed)?|r?eject(ed)?|invalid|error|noread|scrap(ped)?|wasted?|void(ed)?|cancell?ed|destroyed|damaged|decommissioned|(un|not)printed",
-            "不合格|不良|失败|无效|废品|已?(剔除|作废|报废|取消)",
-            "nio|schlecht|fehler|ausschuss|ausgeschleust|storniert|storno",
-            "mauvais|nonconforme|rejete|rebut|annule",
-            "malo|noconforme|rechazado|desechado|anulado|cancelado"),
+            "nok|ng|notok|bad|fail(ed)?|r?eject(ed)?|invalid|error|noread|scrap(ped)?|wasted?|void(ed)?|cancell?ed|destroyed|damaged|decommissioned|(un|not)(printed|shipped)",
+            "不合格|未发货|不良|失败|无效|废品|已?(剔除|作废|报废|取消)",
+            "nio|schlecht|fehler|ausschuss|ausgeschleust|storniert|storno|abgelehnt|annulliert",
+            "nonconforme|rebut|(mauvais|rejete|refuse|annule)e?",
+            "noconforme|(mal|rechazad|desechad|anulad|cancelad)[oa]"),
     /** Also an empty cell, and a number: 0 means good on one machine and bad on another. */
     UNCLEAR;
 
@@ -41,7 +41,8 @@ public enum RowStatus {
         return Header.REJECTED.test(header) ? RowStatus::ofFlag : RowStatus::of;
     }
 
-    private static RowStatus ofFlag(String cell) {
+    /** For a flag, where "yes" is bad. */
+    public static RowStatus ofFlag(String cell) {
         return cell.isEmpty()
                 ? GOOD
                 : WrittenYesNo.read(cell).map(rejected -> rejected ? BAD : GOOD).orElseGet(() -> of(cell));

@@ -58,7 +58,6 @@ final class ImportCheck {
     private final PlaceAndTime placeAndTime;
     private final ReleaseColumns releases;
     private final TillColumns till;
-    private final Function<String, RowStatus> statuses;
     private final Map<String, Integer> firstLines = new HashMap<>();
     private int suggestedCodes;
 
@@ -71,7 +70,6 @@ final class ImportCheck {
         this.placeAndTime = new PlaceAndTime(check, now);
         this.releases = new ReleaseColumns(check);
         this.till = TillColumns.of(check.file(), act);
-        this.statuses = RowStatus.below(check.file().header(MovementColumns.STATUS));
     }
 
     List<Step> steps() {
@@ -99,7 +97,9 @@ final class ImportCheck {
 
     private boolean isMeant(FieldRow row) {
         Optional<FieldFault> fault = row.isWhole()
-                ? till.fault(row).or(() -> ofStatus(row))
+                ? till.fault(row)
+                        .or(() -> ofStatus(row, MovementColumns.CANCELLED, RowStatus::ofFlag))
+                        .or(() -> ofStatus(row, MovementColumns.STATUS, RowStatus::of))
                 : Optional.of(MovementProblem.CELLS
                         .in(row, "")
                         .withValue(String.join(",", row.cells()))
@@ -109,11 +109,11 @@ final class ImportCheck {
     }
 
     /** For a return, "damaged" or "cancelled" is its reason. */
-    private Optional<FieldFault> ofStatus(FieldRow row) {
-        String typed = row.text(MovementColumns.STATUS);
+    private Optional<FieldFault> ofStatus(FieldRow row, String field, Function<String, RowStatus> statuses) {
+        String typed = row.text(field);
         RowStatus status = typed.isEmpty() ? RowStatus.GOOD : statuses.apply(typed);
         if (status == RowStatus.BAD && act != TableAct.RETURN) {
-            return Optional.of(MovementProblem.STATUS.in(row, MovementColumns.STATUS));
+            return Optional.of(MovementProblem.STATUS.in(row, field));
         }
         if (status != RowStatus.GOOD) {
             check.note(Sentence.of("table.status-taken", typed));

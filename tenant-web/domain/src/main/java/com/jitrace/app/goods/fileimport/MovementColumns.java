@@ -31,6 +31,7 @@ final class MovementColumns {
     static final String DESPATCH = "despatch";
     static final String STEP = "step";
     static final String STATUS = "status";
+    static final String CANCELLED = "cancelled";
     /** A program that maps columns names all of these that its file has. The others stay as they were recognised. */
     static final List<String> MAPPED_TOGETHER =
             List.of(CODE, REGION, CITY, AT, TO, INTO, ReleaseColumns.LOT, ORDER, DESPATCH);
@@ -43,7 +44,8 @@ final class MovementColumns {
             field(CITY, Header.CITY).brokenBy(Table::isError),
             field(COUNTRY, Header.COUNTRY),
             field(AT, Header.TIME, Header.TIME_OF_SALE).firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
-            field(STATUS, Header.STATUS, Header.REJECTED));
+            field(STATUS, Header.STATUS),
+            field(CANCELLED, Header.REJECTED));
     private static final FileField ADDRESSEE = field(TO, Header.ADDRESSEE, Header.PARTNER, Header.SHIP_TO);
     private static final FileField TARGET = field(INTO, Header.PARENT, Header.CASE, Header.PALLET);
     private static final FileField LOT = field(ReleaseColumns.LOT, Header.LOT);

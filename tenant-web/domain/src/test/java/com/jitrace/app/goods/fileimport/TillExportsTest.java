@@ -86,6 +86,17 @@ class TillExportsTest {
     }
 
     @Test
+    void aCancelledRowIsFoundByItsStatusOrByAFlagBesideIt() {
+        String file =
+                "Code;Région;Statut de la commande;Annulée\n%s;FR-ARA;Payée;non\n%s;FR-ARA;Annulée;\n%s;FR-ARA;Payée;oui"
+                        .formatted(wine.code(0), wine.code(1), wine.code(2));
+
+        assertThat(read("sell", file).check().faults())
+                .extracting(FieldFault::line, FieldFault::code)
+                .containsExactly(tuple(3, "STATUS"), tuple(4, "STATUS"));
+    }
+
+    @Test
     void anSsccThatASpreadsheetHasCutIsNamed() {
         assertThat(read("receive", "sscc,region\n395060006124076000,DE-HH\n3.95060E+17,DE-HH")
                         .check()
