@@ -2,6 +2,9 @@ package com.jitrace.app.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -66,6 +69,53 @@ class PartnerQuotaTest {
             Sql.of("UPDATE rm_authorisation SET revoked_at = 0 WHERE to_party = ?", former.party(channel.brand()))
                     .execute(session);
             return true;
+        });
+    }
+
+    @Test
+    void anExistingOrganisationNeedsAFreePlaceToo() {
+        TestApplication application = TestApplication.running();
+        TestChannel channel = TestChannel.of("Counted");
+        String reference = channel.shop().id().value();
+        PartnerForm form = new PartnerForm("", "", reference, "SHOP", "DE", PartnerForm.USUAL_DAYS, false);
+        List<Sql> requests = IntStream.range(0, PartnerQuota.PARTNERS_MAX)
+                .mapToObj("%032d"::formatted)
+                .map(id -> Sql.of(
+                        "(?, ?, ?, 'ADMITTED', 'quota', 0)",
+                        id,
+                        channel.brand().id().value(),
+                        id))
+                .toList();
+        // real partners would need a database each
+        withoutForeignKeys(Sql.of(
+                "INSERT INTO partner_request (id, brand_id, partner_id, state, created_by, created_at) VALUES ?",
+                Sql.joined(", ", requests)));
+        try {
+            assertThat(channel.brand()
+                            .as(
+                                    Role.BRAND_ADMIN,
+                                    () -> List.of(
+                                            application
+                                                    .the(AdmittingPartners.class)
+                                                    .admit("", form),
+                                            application
+                                                    .the(InvitingPartners.class)
+                                                    .inviteKnown(reference))))
+                    .allSatisfy(outcome -> assertThat(outcome.toString()).contains("partners.too-many"));
+        } finally {
+            withoutForeignKeys(Sql.of("DELETE FROM partner_request WHERE created_by = 'quota'"));
+        }
+    }
+
+    private static void withoutForeignKeys(Sql change) {
+        TestApplication.running().the(Databases.class).control(session -> {
+            Sql.of("SET foreign_key_checks = 0").execute(session);
+            try {
+                change.execute(session);
+                return true;
+            } finally {
+                Sql.of("SET foreign_key_checks = 1").execute(session);
+            }
         });
     }
 

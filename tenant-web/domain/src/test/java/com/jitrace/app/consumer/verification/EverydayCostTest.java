@@ -44,6 +44,7 @@ class EverydayCostTest {
 
         DatabaseWork late = application.count(() -> assertThat(sell(50)).isInstanceOf(Recorded.Waiting.class));
 
+        assertThat(late.statements() - application.count(() -> {}).statements()).isEqualTo(3);
         assertThat(late.rowsRead()).isLessThanOrEqualTo(early.rowsRead() + 5);
         assertThat(sell(25)).as("an item whose sale is pending").isInstanceOf(Recorded.NotRecorded.class);
         application.settle();

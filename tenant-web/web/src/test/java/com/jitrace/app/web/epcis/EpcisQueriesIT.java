@@ -14,6 +14,8 @@ import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.Syntax;
 import com.jitrace.app.exchange.epcis.query.NewEvents;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -26,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -234,6 +237,29 @@ class EpcisQueriesIT {
             MAKER.captured(step("retail_selling", "urn:example:later"));
             assertThat(after(Duration.ofSeconds(20), receiver)).isEmpty();
             ADMIN.send("DELETE", query).expect(204);
+        }
+    }
+
+    @Test
+    void aCursorThatARestoreSetsBackGivesNoMessageIdTwice() {
+        String query = save("repairs", "repairing");
+        try (TestReceiver receiver = new TestReceiver()) {
+            String subscription = ADMIN.post(
+                            query + "/subscriptions",
+                            Body.of("dest", receiver.url()).and("stream", true))
+                    .expect(201)
+                    .header("Location");
+            MAKER.captured(step("repairing", "urn:example:repaired"));
+            List<TestReceiver.Call> calls = new ArrayList<>(after(Duration.ZERO, receiver));
+            APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+                Sql.of("UPDATE epcis_subscription SET last_event = last_event - 1 WHERE query_name = 'repairs'")
+                        .execute(session);
+                return true;
+            });
+            calls.addAll(after(Duration.ofSeconds(20), receiver));
+
+            assertThat(calls).map(call -> call.header("webhook-id")).hasSize(2).doesNotHaveDuplicates();
+            ADMIN.send("DELETE", subscription).expect(204);
         }
     }
 

@@ -208,6 +208,12 @@ class LicencesIT {
                 .forEach((path, body) -> assertThat(brand.admin.post(path, body).faults())
                         .as(path)
                         .containsExactly(Suspension.REFUSAL));
+        assertThat(brand.admin
+                        .post(
+                                "partners/invitations",
+                                Body.of("organisation", shop.organisation.id().value()))
+                        .faults())
+                .containsExactly(Suspension.REFUSAL);
         assertThat(Messages.notifications(brand.admin, "customer.")).containsExactly("customer.suspended Invoice 17");
         brand.admin.record("products", Body.of("gtin", released.gtin()).and("name", "Bottle, with sulphites"));
         shop.holds(released.all());
