@@ -27,10 +27,8 @@ public record RouteKind(
         return work == Work.TABLES_OUT ? Scope.READ : Scope.CAPTURE;
     }
 
-    /** Suppliers sell nothing and import no movements. */
+    /** Suppliers sell nothing. */
     boolean isFor(SignedIn who) {
-        return who.has(Role.BRAND_ADMIN)
-                || who.has(Role.DISTRIBUTOR)
-                || (work != Work.TABLES_IN && work != Work.ORDERS);
+        return who.has(Role.BRAND_ADMIN) || who.has(Role.DISTRIBUTOR) || work != Work.ORDERS;
     }
 }

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 
 /** The steps of {@link ImportingFiles} as programs and routes know them for movements: by fields and row numbers, with the faulty rows as a file. */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ImportingMovements {
     private static final String NO_COLUMN = "movements.no-column";
 

@@ -14,6 +14,7 @@ import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
@@ -39,10 +40,9 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class MovementImporter implements Importer {
     public static final String KIND = "movements";
-    /** The option with one of {@link #ACTS}. */
+    /** The option with a written {@link TableAct}. */
     public static final String ACT = "act";
 
-    public static final List<String> ACTS = TableAct.allWritten();
     private static final String ZONE = "zone";
 
     private final UnitOfWork unitOfWork;
@@ -88,7 +88,20 @@ public class MovementImporter implements Importer {
 
     @Override
     public Set<Role> roles() {
-        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
+    }
+
+    @Override
+    public boolean allows(ImportOptions options) {
+        return actsOf(unitOfWork.user()).contains(options.text(ACT));
+    }
+
+    /** Those that the user's roles allow. */
+    public static List<String> actsOf(SignedIn who) {
+        return Stream.of(TableAct.values())
+                .filter(one -> MovementRoles.allow(who, one.act()))
+                .map(TableAct::written)
+                .toList();
     }
 
     @Override
@@ -108,8 +121,7 @@ public class MovementImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        if (!ACTS.contains(options.text(ACT))
-                || !MovementRoles.allow(unitOfWork.user(), act(options).act())) {
+        if (!allows(options)) {
             throw new UnreadableTable("movements.no-act");
         }
         Table table = MovementColumns.KIND.read(bytes);

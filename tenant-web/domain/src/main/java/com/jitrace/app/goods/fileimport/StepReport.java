@@ -70,7 +70,10 @@ public record StepReport(FileCheck check, UnaryOperator<String> partyName) {
     }
 
     private FieldFault fault(int line, CheckedSteps.RefusedStep refused) {
-        Refusal refusal = refused.refusal();
+        // "sold already" would send the reader to the records, where that sale is not
+        Refusal refusal = refused.follows() && refused.refusal().code().equals(BlockReason.SOLD.code())
+                ? new Refusal("", "capture.unit-twice")
+                : refused.refusal();
         String field = cause(refused);
         String goods = check.file().cell(line, field);
         return FieldFault.worded(

@@ -29,6 +29,11 @@ public interface Importer {
 
     Set<Role> roles();
 
+    /** Whether the user's roles also cover these options, such as the act. */
+    default boolean allows(ImportOptions options) {
+        return true;
+    }
+
     Table read(byte[] bytes, ImportOptions options) throws UnreadableTable;
 
     List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable;

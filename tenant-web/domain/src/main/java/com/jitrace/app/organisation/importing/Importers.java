@@ -35,6 +35,7 @@ class Importers {
     boolean isVisible(StagedFile file) {
         return find(file.kind())
                 .filter(this::isAllowed)
+                .filter(importer -> importer.allows(file.options()))
                 .filter(importer -> file.commitKey(importer).isPresent()
                         || file.createdBy().equals(user.required().accountId()))
                 .isPresent();

@@ -100,7 +100,7 @@ class ImportingMovementsTest {
                         .check()
                         .faults())
                 .extracting(FieldFault::code)
-                .containsExactly("SOLD");
+                .containsExactly("UNIT_TWICE");
         assertThat(wine.asShop(() -> read("sell", "code,region\n" + wine.code(1) + ",DE-HH"))
                         .check()
                         .notes())
@@ -110,6 +110,25 @@ class ImportingMovementsTest {
         assertThat(List.of(0, 5, 6, 11, 12))
                 .map(index -> status(wine, wine.ref(), index))
                 .containsExactly("sold", "sold", "sold", "sold", "released");
+    }
+
+    @Test
+    void aSupplierReceivesByFileButSellsNothing() {
+        TestChannel wine = TestChannel.of("Wine for a supplier");
+        wine.ship(wine.items(0, 0));
+        String file = "code,region\n" + wine.code(0) + ",DE-HH";
+
+        assertThat(wine.shop().as(Role.SUPPLIER, () -> recorded("receive", file)))
+                .isEqualTo(1);
+        APPLICATION.settle();
+        assertThat(wine.shop()
+                        .as(
+                                Role.SUPPLIER,
+                                () -> importing.read("sell", file.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC)))
+                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "movements.no-act")));
+        String sales = wine.asShop(() -> read("sell", file)).file().id();
+        assertThat(wine.shop().as(Role.SUPPLIER, () -> importing.commit(sales, false)))
+                .isInstanceOf(ImportOutcome.Unknown.class);
     }
 
     @Test

@@ -106,7 +106,9 @@ public final class PageAccess {
                     "/console/despatches.xhtml",
                     Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/connections.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
-            Map.entry("/console/import.xhtml", GOODS),
+            Map.entry(
+                    "/console/import.xhtml",
+                    Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/item.xhtml", GOODS),
             Map.entry("/console/receive.xhtml", GATE),
             Map.entry("/console/aside.xhtml", GATE),

@@ -110,7 +110,7 @@ public class FilePage {
     public String listPage() {
         return switch (kind()) {
             case CatalogueImporter.KIND -> "products";
-            case MovementImporter.KIND -> "goods";
+            case MovementImporter.KIND -> shell.goodsPage();
             case LineImporter.KIND -> "pack";
             case PartnerImporter.KIND -> "tiers";
             case RecordImporter.KIND -> "partrecords";

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingFiles;
 import com.jitrace.app.passport.writing.PassportImporter;
@@ -37,12 +38,14 @@ public class UploadForm {
 
     private final ImportingFiles importing;
     private final PlaceField placeField;
+    private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    UploadForm(ImportingFiles importing, PlaceField placeField, Shell shell) {
+    UploadForm(ImportingFiles importing, PlaceField placeField, CurrentUser user, Shell shell) {
         this.importing = importing;
         this.placeField = placeField;
+        this.user = user;
         this.shell = shell;
     }
 
@@ -94,7 +97,7 @@ public class UploadForm {
     }
 
     public List<SelectItem> acts() {
-        return MovementImporter.ACTS.stream()
+        return MovementImporter.actsOf(user.required()).stream()
                 .map(one -> new SelectItem(one, shell.say(actKey(one))))
                 .toList();
     }

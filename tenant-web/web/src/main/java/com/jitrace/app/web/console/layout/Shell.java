@@ -8,6 +8,7 @@ import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.security.PageAccess;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.signin.ChosenTheme;
@@ -93,6 +94,11 @@ public class Shell {
             words[0] = items(request.subject());
         }
         return say(request.textKey(), words);
+    }
+
+    /** The page on which the signed-in person moves goods. */
+    public String goodsPage() {
+        return PageAccess.allows(Menu.address("goods"), user.required()) ? "goods" : "supplies";
     }
 
     public String userName() {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 @Path("imports")
 @Produces("application/json")
 @RequestScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ImportsResource {
     private static final int ROWS_AT_ONCE_MAX = 10_000;
 
