@@ -135,8 +135,8 @@ public class MovementImporter implements Importer {
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
         return Stream.concat(
-                        ValueColumns.of(table.header(), packs.all(), act(options)).stream(),
-                        MovementColumns.of(act(options), table).stream())
+                        MovementColumns.of(act(options), table).stream(),
+                        ValueColumns.of(table.header(), packs.all(), act(options)).stream())
                 .toList();
     }
 

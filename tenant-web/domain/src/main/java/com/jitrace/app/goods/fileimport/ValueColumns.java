@@ -7,6 +7,7 @@ import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Translated;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,19 +19,28 @@ import java.util.stream.Stream;
 final class ValueColumns {
     private ValueColumns() {}
 
-    /** A misspelt field of a pack counts, so that its rows are refused and its values not dropped. Fields of products and lots do not. */
+    /** All that the act can have, so that a column with another header can be matched to one. */
     static List<FileField> of(List<String> header, List<PackDescription> packs, TableAct act) {
-        return header.stream()
+        Map<String, Translated> labels = new LinkedHashMap<>();
+        packs.stream()
+                .flatMap(pack -> ofSteps(pack, act))
+                .flatMap(set -> set.fields().stream())
+                .forEach(field -> labels.put(
+                        field.name(),
+                        Translated.by(language -> field.label(language.locale()) + " ("
+                                + field.pack().name().in(language) + ")")));
+        // a misspelt field of a pack counts, so that its rows are refused and its values not dropped
+        header.stream()
                 .map(ValueColumns::name)
-                .distinct()
                 .filter(name -> packs.stream()
-                        .anyMatch(pack -> pack.owns(name)
-                                && (has(ofSteps(pack, act), name)
-                                        || !has(Stream.of(pack.productFields(), pack.lotFields()), name))))
-                .map(name -> FileField.of(
-                        name,
-                        new Translated(name, name),
-                        List.of(one -> name(one).equals(name))))
+                        .anyMatch(pack ->
+                                pack.owns(name) && !has(Stream.of(pack.productFields(), pack.lotFields()), name)))
+                .forEach(name -> labels.putIfAbsent(name, new Translated(name, name)));
+        return labels.entrySet().stream()
+                .map(field -> FileField.of(
+                        field.getKey(),
+                        field.getValue(),
+                        List.of(one -> name(one).equals(field.getKey()))))
                 .toList();
     }
 

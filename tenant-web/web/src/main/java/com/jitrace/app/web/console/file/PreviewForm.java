@@ -139,6 +139,11 @@ public record PreviewForm(FileCheck check, Texts texts) {
         if (check.isUnclear(column) || (column < 0 && fault.code().endsWith("MISSING"))) {
             return new FaultLine(0, column < 0 ? label(fault.field()) : name, "", advice, "", "", "");
         }
+        // a pack that asks for a permit's number must not get it typed over the code
+        if (fault.code().equals("PACK_RULE")) {
+            return new FaultLine(
+                    fault.line(), name, fault.value(), advice + " " + texts.say("import.pack-values"), "", "", "");
+        }
         return new FaultLine(
                 fault.line(),
                 column < 0 && fault.field().contains(".") ? label(fault.field()) : name,

@@ -193,6 +193,17 @@ class EveryDoorIT {
                     .as(door.name())
                     .isEqualTo("refused [no-export-permit]");
         }
+        String file = BRAND.admin
+                .csv("imports?act=ship", "code,to,region,Zielland", belts.code(0) + "," + SHOP.party + ",FR-IDF,US")
+                .object()
+                .getString("id");
+        assertThat(BRAND.admin
+                        .post(
+                                "imports/" + file + "/columns",
+                                Body.of("code", 0).and("to", 1).and("region", 2).and("luxury.destination", 3))
+                        .text())
+                .as("a column that is matched by hand")
+                .contains("PACK_RULE");
         TradeDocument delivery =
                 new TradeDocument.Delivery("1", "D-1", "", List.of(SHOP.party), belts.codes(), 1, export.values());
         assertThat(fromAConnector(delivery).faults())
