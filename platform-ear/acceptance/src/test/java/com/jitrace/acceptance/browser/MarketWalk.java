@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 
 /** A brand records what it knows of its market. */
@@ -26,7 +27,7 @@ record MarketWalk(BrandOffice office) {
         page.getByTestId("seller").fill("<b>Corner</b> shop");
         brand.shown("app-visit");
         page.getByTestId("visit.save").click();
-        page.getByTestId("visit.photo").setInputFiles(Phone.photoOf("a shelf"));
+        page.getByTestId("visit.photo").setInputFiles(new FilePayload("shelf.png", "image/png", ReportWalk.picture()));
         assertThat(page.getByTestId("answer")).containsText("Photos saved: 1");
 
         office.brandAt("alerts?q=corner");

@@ -31,15 +31,12 @@ final class ReportPdfWalk {
     private final String advice;
 
     /** @param reader on the status page of a report about the demo's sold item, made in Hamburg */
-    ReportPdfWalk(BrandSite site, Page reader, String reference) {
+    ReportPdfWalk(BrandSite site, Page reader, String reference, String headline, String advice) {
         this.site = site;
         this.reader = reader;
         this.reference = reference;
-        try (Page page = reader.context().newPage()) {
-            page.navigate(site.item("SOLD") + "?lang=en&region=DE-HH");
-            headline = page.getByTestId("headline").innerText();
-            advice = page.getByTestId("advice").innerText();
-        }
+        this.headline = headline;
+        this.advice = advice;
     }
 
     void isWhatThePageSaid() throws IOException {

@@ -36,9 +36,13 @@ final class ReportWalk {
                         .setJavaScriptEnabled(false)
                         .setLocale("en"))) {
             Page reader = plain.newPage();
+            reader.navigate(site.item("SOLD") + "?region=DE-HH");
+            // read first, because the report's alert changes the page
+            String headline = reader.getByTestId("headline").innerText();
+            String advice = reader.getByTestId("advice").innerText();
             String reference = report(reader);
             String status = reader.url();
-            ReportPdfWalk evidence = new ReportPdfWalk(site, reader, reference);
+            ReportPdfWalk evidence = new ReportPdfWalk(site, reader, reference, headline, advice);
             evidence.isWhatThePageSaid();
             evidence.isCheckedByTheVerifierAlone();
             evidence.aProgramGetsItToo();
@@ -51,7 +55,6 @@ final class ReportWalk {
     }
 
     private String report(Page reader) throws IOException {
-        reader.navigate(site.item("SOLD"));
         reader.getByTestId("report-problem").click();
         shown(reader, "report-1");
         reader.getByTestId("kind-COPIED").check();
@@ -138,7 +141,7 @@ final class ReportWalk {
         }
     }
 
-    private static byte[] picture() throws IOException {
+    static byte[] picture() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(300, 400, BufferedImage.TYPE_INT_RGB), "png", out);
         return out.toByteArray();

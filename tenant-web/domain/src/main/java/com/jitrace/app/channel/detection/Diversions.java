@@ -65,11 +65,11 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         });
     }
 
-    /** Adds up the partner's lots that have no alert of their own. */
+    /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
     private Optional<AlertFinding> ofPartner(String party) {
         Sightings all = withoutAlert(party);
         return byShare(all, all.shares())
-                .filter(signs -> signs.outside().sum().lots() > 1)
+                .filter(signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems())
                 .map(signs -> ofPartner(AlertKind.DIVERSION, party, signs));
     }
 

@@ -60,6 +60,15 @@ public record Sightings(Session session, Sql condition) {
                 .getFirst();
     }
 
+    /** The items outside the lot that has the most. */
+    public long itemsOfFurtherLots() {
+        return Sql.of(
+                        "SELECT SUM(items) - MAX(items) FROM (SELECT " + ITEMS
+                                + " AS items FROM item_sighting WHERE ? GROUP BY product_id, lot, IF(lot = '', ref, '')) lots",
+                        condition)
+                .number(session);
+    }
+
     public LotSightings shares() {
         return Sql.of("SELECT " + LotSightings.COLUMNS + " FROM item_sighting WHERE ?", condition)
                 .list(session, LotSightings::read)

@@ -145,7 +145,7 @@ class CaseworkTest {
 
         done(() -> deciding.mark(code, CodeMark.NONE, "The wrong bottle"));
         assertThat(verifying.verify(code).state()).isEqualTo(State.OPEN);
-        assertThat(reasons(2)).contains("history.quiet");
+        assertThat(reasons(2)).contains("history.often");
         assertThat(WINE.asBrand(() -> deciding.mark(WINE.ref() + "/100", CodeMark.COPIED, "beyond the batch")))
                 .isEqualTo(CaseOutcome.NOT_FOUND);
     }
