@@ -127,7 +127,11 @@ final class ReportPdfWalk {
                 .get(site.url() + kept.get("evidence").getAsString() + "?lang=en")
                 .body();
         assertThat(text(pdf))
-                .contains(kept.get("reference").getAsString(), headline, "Kiosk", "node jitrace-verifier.mjs");
+                .contains(
+                        kept.get("reference").getAsString(),
+                        "Recorded as sold on",
+                        "Kiosk",
+                        "node jitrace-verifier.mjs");
     }
 
     private HttpResponse<String> tell(String address, String json) throws IOException {
