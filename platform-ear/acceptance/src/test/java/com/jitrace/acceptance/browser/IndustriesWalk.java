@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** One brand switches the six shipped packs on and records a step of each; a consumer reads what came of it. */
@@ -141,9 +142,11 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
                     .tap("work.add");
             assertThat(clerk.page().locator("[data-state=scanned]")).isVisible();
             clerk.type("attribute-food.temperature", "12").look("pack-step").tap("work.record");
+            // the minutes since the first measurement count too
             assertThat(clerk.page().locator("[data-state=recorded] p"))
-                    .containsText("240 min", new LocatorAssertions.ContainsTextOptions().setTimeout((double)
-                                    SHOWN_WITHIN.toMillis()));
+                    .containsText(
+                            Pattern.compile("24\\d min"),
+                            new LocatorAssertions.ContainsTextOptions().setTimeout((double) SHOWN_WITHIN.toMillis()));
         }
     }
 
