@@ -96,6 +96,7 @@ class AuditorTest {
                         "of",
                         "refused",
                         "standings",
+                        "label",
                         "lambda")
                 .stream()
                 .noneMatch(reading -> name.equals(reading) || name.startsWith(reading + "$"));
