@@ -33,14 +33,18 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
 
     /** A further partner of the brand. */
     public static TestOrganisation authorised(String name) {
-        TestOrganisation partner = TestOrganisation.partner(APPLICATION, name, BRAND);
+        return authorised(name, BRAND);
+    }
+
+    private static TestOrganisation authorised(String name, TestOrganisation brand) {
+        TestOrganisation partner = TestOrganisation.partner(APPLICATION, name, brand);
         long now = APPLICATION.clock().millis();
-        BRAND.as(
+        brand.as(
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
                         .the(Authorising.class)
                         .authorise(
-                                partner.party(BRAND),
+                                partner.party(brand),
                                 new Authorising.Scope(
                                         Set.of(Act.RECEIVE, Act.SHIP, Act.SELL, Act.RETURN, Act.CORRECT),
                                         Set.of("*"),
@@ -53,8 +57,18 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
 
     /** Each channel has a product of its own; brand and shop are shared, because making an organisation takes seconds. */
     public static TestChannel of(String productName) {
-        String product = BRAND.product(productName);
-        TestChannel channel = new TestChannel(BRAND, SHOP, product, BRAND.codes(product, 100));
+        return of(productName, BRAND, SHOP);
+    }
+
+    /** With a new brand and shop, which have no recalls or damage reports of other tests. */
+    public static TestChannel unshared(String name) {
+        TestOrganisation brand = TestOrganisation.brand(APPLICATION, name + " estate");
+        return of(name, brand, authorised(name + " merchant", brand));
+    }
+
+    private static TestChannel of(String productName, TestOrganisation brand, TestOrganisation shop) {
+        String product = brand.product(productName);
+        TestChannel channel = new TestChannel(brand, shop, product, brand.codes(product, 100));
         certified(channel.asBrand(
                 () -> MOVEMENTS.record(new ReleaseGoods(channel.items(0, 59), LOT, Optional.of(LYON)))));
         return channel;

@@ -36,17 +36,18 @@ class EverydayCostTest {
 
     @Test
     void aSaleDoesNotReadThePendingSalesOfOtherItems() {
-        channel.ship(channel.items(0, 59));
-        channel.receive(channel.items(0, 59));
-        sell(0);
-        DatabaseWork early = application.count(() -> sell(1));
-        IntStream.range(2, 50).forEach(this::sell);
+        TestChannel own = TestChannel.unshared("Counted");
+        own.ship(own.items(0, 59));
+        own.receive(own.items(0, 59));
+        sell(own, 0);
+        DatabaseWork early = application.count(() -> sell(own, 1));
+        IntStream.range(2, 50).forEach(item -> sell(own, item));
 
-        DatabaseWork late = application.count(() -> assertThat(sell(50)).isInstanceOf(Recorded.Waiting.class));
+        DatabaseWork late = application.count(() -> assertThat(sell(own, 50)).isInstanceOf(Recorded.Waiting.class));
 
         assertThat(late.statements() - application.count(() -> {}).statements()).isEqualTo(3);
         assertThat(late.rowsRead()).isLessThanOrEqualTo(early.rowsRead() + 5);
-        assertThat(sell(25)).as("an item whose sale is pending").isInstanceOf(Recorded.NotRecorded.class);
+        assertThat(sell(own, 25)).as("an item whose sale is pending").isInstanceOf(Recorded.NotRecorded.class);
         application.settle();
     }
 
@@ -67,7 +68,7 @@ class EverydayCostTest {
         return application.count(application::deliverEvents).statements();
     }
 
-    private Recorded sell(int item) {
+    private Recorded sell(TestChannel channel, int item) {
         return channel.asShop(() -> application
                 .the(RecordingMovements.class)
                 .record(new SellGoods(channel.items(item, item), TestChannel.HAMBURG)));
