@@ -22,6 +22,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             customer_state brand_field pack_choice pack_finding route route_receipt shop_order
             lost_record restore_review rm_own_key
             case_entry case_photo case_question case_question_item case_report label_design print_order
+            alert_code case_item delivery_confirmation goods_mark goods_mark_item
             approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
             delivery_report despatch despatch_entry discrepancy document item_check media_file file_import opening outbox part_allotment
             part_draw part_hold part_number part_order part_record part_seal part_specification partner
