@@ -1,5 +1,9 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.casefacts.VisitedItems;
+import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -14,15 +18,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes an organisation's tables as JSON Lines, each in many short transactions. */
 record ExportedTables(Databases databases, OrganisationId organisation, ExportZip zip) {
-    /** A table is exported only when it is named here, so that a new one with secrets is not given out unseen. */
-    static final List<String> NAMES = List.of("""
+    private static final List<String> LISTED = List.of("""
             customer_state brand_field pack_choice pack_finding route route_receipt shop_order
             lost_record restore_review rm_own_key
             case_entry case_photo case_question case_question_item case_report label_design print_order
-            alert_code case_item delivery_confirmation goods_mark goods_mark_item
             approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
             delivery_report despatch despatch_entry discrepancy document item_check media_file file_import opening outbox part_allotment
             part_draw part_hold part_number part_order part_record part_seal part_specification partner
@@ -31,7 +34,17 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event
             sscc_serial unit_label brand_news warranty workshop service_entry
             brand_colour site site_staff console_zone passport_version passport_grant epcis_event epcis_anchor epcis_query
-            alert alert_threshold item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
+            alert_threshold item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
+
+    /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
+    static final List<String> NAMES = Stream.of(
+                    LISTED,
+                    Alerts.EXPORTED_TABLES,
+                    VisitedItems.EXPORTED_TABLES,
+                    Arrivals.EXPORTED_TABLES,
+                    GoodsMarks.EXPORTED_TABLES)
+            .flatMap(List::stream)
+            .toList();
 
     private static final Set<String> COLUMNS_LEFT_OUT =
             Set.of("wrapped_key", "token_hash", "signed_batch", "commit_key");

@@ -13,6 +13,9 @@ import org.hibernate.Session;
 
 /** A brand's stored alerts, in the caller's transaction on its database. */
 public record Alerts(Session session) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("alert", "alert_code");
+
     /** For callers that cache what they read here. */
     public static final List<String> TABLES = List.of("alert", "alert_code");
 

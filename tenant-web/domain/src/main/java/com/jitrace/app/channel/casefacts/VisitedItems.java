@@ -8,6 +8,9 @@ import org.hibernate.Session;
 
 /** The items that a person of the brand bought or scanned at a seller, in the caller's transaction on the brand's database. */
 public record VisitedItems(Session session) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("case_item");
+
     /** How the item came to its holder. */
     public ItemLine line(CheckedItem item) {
         return new ItemLines(session, "", CaseFacts.names(session))

@@ -20,6 +20,9 @@ import org.hibernate.Session;
  * @param now milliseconds since 1970
  */
 public record Arrivals(String table, long now) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("delivery_confirmation");
+
     private static final Sql SILENT = PartnerRows.silentUnless(Holdings.hasHeldGoods("p.party_id"));
 
     private record Territory(String toParty, String regions) {}

@@ -13,6 +13,9 @@ import org.hibernate.Session;
 
 /** A brand's marks of goods, in the caller's transaction on its database. An item has one mark; its own goes before its product's. */
 public record GoodsMarks(Session session) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("goods_mark", "goods_mark_item");
+
     /** For callers that cache what they read here. */
     public static final List<String> TABLES = List.of("goods_mark", "goods_mark_item");
 
