@@ -46,7 +46,7 @@ class LimitsInTheManualTest {
                 "docs/operate/single-sign-on.md; has {organisation.signon.ProviderCalls.CALLS_MAX} calls",
                 "docs/operate/run.md; | applications | {governance.ApplicationTerm.KEPT} |",
                 "docs/operate/run.md; files of parts | {organisation.job.JobTerm.KEPT} |",
-                "docs/operate/run.md; lists of codes | {goods.code.CodeLinkTerm.KEPT} after",
+                "docs/operate/run.md; lists of codes | {goods.code.FetchingCodeExports.LINKS_KEPT} after",
                 "docs/operate/run.md; refused attempts | {channel.detection.RefusedAttemptTerm.KEPT} |",
                 "docs/operate/run.md; log of webhooks | {exchange.webhook.WebhookTerms.KEPT} |",
                 "docs/operate/run.md; without a difference | {goods.despatch.DespatchTerm.KEPT} |",

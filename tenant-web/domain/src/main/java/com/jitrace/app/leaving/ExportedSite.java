@@ -1,8 +1,10 @@
 package com.jitrace.app.leaving;
 
 import com.jitrace.app.consumer.checker.CheckerFiles;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -38,7 +40,7 @@ class ExportedSite {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final CodeLookup codes;
+    private final RevealingCodes revealing;
     private final SiteRecords records;
     private final ChainGateway chain;
 
@@ -46,12 +48,12 @@ class ExportedSite {
     ExportedSite(
             Databases databases,
             Organisations organisations,
-            CodeLookup codes,
+            RevealingCodes revealing,
             SiteRecords records,
             ChainGateway chain) {
         this.databases = databases;
         this.organisations = organisations;
-        this.codes = codes;
+        this.revealing = revealing;
         this.records = records;
         this.chain = chain;
     }
@@ -59,9 +61,11 @@ class ExportedSite {
     void write(OrganisationId brand, List<String> batches, ExportZip zip) throws IOException, InterruptedException {
         Set<PassportSchema> schemas = new HashSet<>();
         for (String ref : batches) {
-            int count = codes.locateFirst(ref).orElseThrow().batchCount();
+            int count = revealing.findBatch(ref).orElseThrow().batchCount();
+            RevealedCodes codes =
+                    revealing.open(brand, CodePurpose.APPROVED_FILE, ref, count).orElseThrow();
             for (int index = 0; index < count; index++) {
-                IssuedItem item = codes.locate(ref, index).orElseThrow();
+                IssuedItem item = codes.item(index);
                 writeRecord(zip, item.code().value(), records.ofItem(item, schemas));
                 zip.stepDone();
             }

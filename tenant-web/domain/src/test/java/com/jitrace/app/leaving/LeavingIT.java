@@ -10,7 +10,6 @@ import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
@@ -30,6 +29,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.io.IOException;
@@ -116,7 +116,7 @@ class LeavingIT {
         String derived = "epcis_(counter|term|entry|capture|fault|pending|step|submission|subscription)|"
                 + "rm_.*|code_tree|picture_small|receiving_gate_count|security_head|media_space";
         String passing =
-                ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|packing_(station|file)|code_quota|outbox_lease|pack_cursor|route_file|sent_proposal";
+                ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|route_file|sent_proposal";
         assertThat(tables)
                 .filteredOn(table -> !ExportedTables.NAMES.contains(table))
                 .allMatch(table -> table.matches(String.join("|", secrets, asFiles, derived, passing)));
@@ -189,12 +189,7 @@ class LeavingIT {
     }
 
     private static String code(String ref) {
-        return APPLICATION
-                .the(CodeLookup.class)
-                .locateFirst(ref)
-                .orElseThrow()
-                .code()
-                .value();
+        return TestCodes.of(ref).code(0).value();
     }
 
     private static String report(ProblemReport.Subject subject) {

@@ -11,7 +11,6 @@ import com.jitrace.app.exchange.route.RouteForm;
 import com.jitrace.app.exchange.route.SavingRoutes;
 import com.jitrace.app.exchange.webhook.ManagingWebhooks;
 import com.jitrace.app.exchange.webhook.WebhookForm;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.goods.code.FetchingCodeExports;
 import com.jitrace.app.governance.Authorising;
@@ -51,6 +50,7 @@ import com.jitrace.app.organisation.tenancy.StartRefused;
 import com.jitrace.app.passport.grant.GrantingPassportAccess;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChain;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
@@ -468,12 +468,7 @@ class RestoreIT {
     private static Optional<Verdict.Recall> recallOf(String ref, int index) {
         return APPLICATION
                 .the(Verifying.class)
-                .verify(APPLICATION
-                        .the(CodeLookup.class)
-                        .locate(ref, index)
-                        .orElseThrow()
-                        .code()
-                        .value())
+                .verify(TestCodes.of(ref).item(index).code().value())
                 .recall();
     }
 

@@ -2,7 +2,6 @@ package com.jitrace.app.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
@@ -87,12 +86,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     }
 
     public String code(int index) {
-        return APPLICATION
-                .the(CodeLookup.class)
-                .locate(ref, index)
-                .orElseThrow()
-                .code()
-                .value();
+        return TestCodes.of(ref).item(index).code().value();
     }
 
     public void ship(Selection items) {

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.TestAccounts;
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -65,7 +66,7 @@ public final class TestOrganisation {
                 application, application.the(Organisations.class).named(unique).orElseThrow());
     }
 
-    /** Creates a distributor and supplier of these brands, which have not authorised it yet. */
+    /** Creates a distributor and supplier of these brands, which let it read codes in EPCIS but have not authorised it yet. */
     public static TestOrganisation partner(TestApplication application, String name, TestOrganisation... brands) {
         Organisation organisation = application
                 .the(Organisations.class)
@@ -75,7 +76,15 @@ public final class TestOrganisation {
             operator(application).as(Role.OPERATOR, () -> admission.admitPartner(brand.id, organisation.id()));
         }
         application.settle();
-        return new TestOrganisation(application, organisation);
+        TestOrganisation partner = new TestOrganisation(application, organisation);
+        for (TestOrganisation brand : brands) {
+            List<String> party = List.of(partner.party(brand));
+            application.the(Databases.class).of(brand.id, session -> {
+                new PartnerRows(session).setReadsCodes(party, true);
+                return true;
+            });
+        }
+        return partner;
     }
 
     /** The operators. */

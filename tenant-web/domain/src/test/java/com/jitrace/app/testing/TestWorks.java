@@ -3,7 +3,6 @@ package com.jitrace.app.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -106,10 +105,7 @@ public final class TestWorks {
     }
 
     public List<String> codes(String batch, int count) {
-        return read(session -> application.the(CodeLookup.class).codes(session, maker.id(), batch, 0, count - 1))
-                .stream()
-                .map(Code::value)
-                .toList();
+        return TestCodes.first(batch, count).stream().map(Code::value).toList();
     }
 
     public String code(int index) {

@@ -3,8 +3,9 @@ package com.jitrace.app.channel.evidence;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.pdf.Attachment;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
@@ -23,24 +24,27 @@ class ItemProofs {
     /** @param verifier address of the program */
     record Proofs(List<ItemProof> all, String chainId, String verifier) {}
 
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
     private final CapturingVerdicts verdicts;
     private final Proving proving;
     private final BaseUrl baseUrl;
 
     @Inject
-    ItemProofs(CodeLookup codeLookup, CapturingVerdicts verdicts, Proving proving, BaseUrl baseUrl) {
-        this.codeLookup = codeLookup;
+    ItemProofs(RevealingCodes revealing, CapturingVerdicts verdicts, Proving proving, BaseUrl baseUrl) {
+        this.revealing = revealing;
         this.verdicts = verdicts;
         this.proving = proving;
         this.baseUrl = baseUrl;
     }
 
     /** Leaves out an item whose proof is larger than a report's may be. */
-    Proofs of(List<ItemNumbers> items, Texts text) {
+    Proofs of(OrganisationId brand, List<ItemNumbers> items, Texts text) {
         List<ItemProof> all = items.stream()
                 .flatMap(item ->
-                        codeLookup.locate(item.ref(), item.first()).map(issued -> proof(item, issued, text)).stream())
+                        revealing
+                                .item(brand, item.ref(), item.first())
+                                .map(issued -> proof(item, issued, text))
+                                .stream())
                 .filter(proof -> proof.file().content().length > 0)
                 .toList();
         return new Proofs(all, proving.chainId(), baseUrl.value() + "/static/verifier.js");

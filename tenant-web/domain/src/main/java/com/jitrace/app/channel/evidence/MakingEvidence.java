@@ -97,7 +97,7 @@ public class MakingEvidence {
                 .toList();
         try {
             return new EvidencePdf(user.required().organisationName(), file, facts, text)
-                    .draw(photos, choice.notes(), proofs.of(facts.seen(), text), clock);
+                    .draw(photos, choice.notes(), proofs.of(user.required().organisation(), facts.seen(), text), clock);
         } catch (TooSlow slow) {
             throw new Busy(AT_ONCE_MAX, Paper.DRAWING_MILLIS_MAX);
         }

@@ -123,7 +123,7 @@ public class CertifyingOwners {
                         .list(session, row -> Map.entry(ItemName.parse(row.getString(1)), row.getString(2))))
                 .stream()
                 .findFirst()
-                .flatMap(row -> items.find(row.getKey())
+                .flatMap(row -> items.findStored(row.getKey())
                         .map(item -> new KnownCertificate(item, item.isOwnedSince(row.getValue()))));
     }
 }

@@ -60,7 +60,7 @@ public class DecidingDisputes {
 
     private List<DisputeFile> files(Sql condition) {
         return unitOfWork.inOwnDatabase(session -> DisputeCase.where(session, condition)).stream()
-                .flatMap(dispute -> items.find(dispute.item()).stream()
+                .flatMap(dispute -> items.findStored(dispute.item()).stream()
                         .map(item -> new DisputeFile(
                                 dispute, item, relay.read(item, session -> steps(session, dispute.id(), item)))))
                 .toList();

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -28,10 +29,17 @@ public class IssuingReceiptCodes {
     private final OwnerRelay relay;
     private final Organisations organisations;
     private final BaseUrl base;
+    private final CodeLookup codeLookup;
 
     @Inject
     IssuingReceiptCodes(
-            UnitOfWork unitOfWork, OwnableItems items, OwnerRelay relay, Organisations organisations, BaseUrl base) {
+            UnitOfWork unitOfWork,
+            OwnableItems items,
+            OwnerRelay relay,
+            Organisations organisations,
+            BaseUrl base,
+            CodeLookup codeLookup) {
+        this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.relay = relay;
@@ -64,7 +72,8 @@ public class IssuingReceiptCodes {
 
     /** Wrong codes are not counted: only the signed-in seller can try, and its brand has an alert about the item. */
     private Optional<OwnerRefusal> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
-        if (!item.hadForeignReturn() || relay.read(item, session -> items.isHiddenCode(session, item, hiddenCode))) {
+        if (!item.hadForeignReturn()
+                || relay.read(item, session -> codeLookup.isHiddenCode(session, item.issued(), hiddenCode))) {
             return Optional.empty();
         }
         return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);

@@ -6,14 +6,13 @@ import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.AwaitingProjection;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Finds the item of an owner's request. The brand follows from the code, as for a verdict. */
 @ApplicationScoped
@@ -21,7 +20,7 @@ public class OwnableItems {
     private final Verifying verifying;
     private final Proving proving;
     private final Organisations organisations;
-    private final CodeLookup codes;
+    private final RevealingCodes revealing;
     private final AwaitingProjection projection;
 
     @Inject
@@ -29,12 +28,12 @@ public class OwnableItems {
             Verifying verifying,
             Proving proving,
             Organisations organisations,
-            CodeLookup codes,
+            RevealingCodes revealing,
             AwaitingProjection projection) {
         this.verifying = verifying;
         this.proving = proving;
         this.organisations = organisations;
-        this.codes = codes;
+        this.revealing = revealing;
         this.projection = projection;
     }
 
@@ -59,17 +58,15 @@ public class OwnableItems {
 
     /** The same once the brand's record has what is final for its partners, such as the sale of this item. */
     Optional<OwnableItem> findUpToDate(Code code) {
-        codes.locate(code).ifPresent(item -> projection.await(item.brand()));
+        revealing.findBatch(code.ref()).ifPresent(batch -> projection.await(batch.brand()));
         return find(code.value());
     }
 
-    /** @param brand a transaction on the database of the item's brand */
-    boolean isHiddenCode(Session brand, OwnableItem item, String typed) {
-        return codes.isHiddenCode(brand, item.issued(), typed);
-    }
-
-    public Optional<OwnableItem> find(ItemName name) {
-        return codes.locate(name.batch(), name.index())
+    /** Only for a name from a stored dispute, link or certificate, which the caller has opened with its own right or secret. */
+    public Optional<OwnableItem> findStored(ItemName name) {
+        return revealing
+                .findBatch(name.batch())
+                .flatMap(batch -> revealing.item(batch.brand(), name.batch(), name.index()))
                 .flatMap(item -> find(item.code().value()));
     }
 }

@@ -138,7 +138,7 @@ public class ShowingOwnership {
                 .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
                 .flatMap(given -> batches.owner(given.substring(0, REF_CHARACTERS)))
                 .flatMap(brand -> databases.of(brand, session -> row(session, number)))
-                .flatMap(row -> items.find(row.item())
+                .flatMap(row -> items.findStored(row.item())
                         .filter(item -> item.isOwnedSince(row.since())
                                 && item.now() <= row.request().notAfter())
                         .map(item -> new OpenLink(item, row.request(), row.digits(), row.answeredAt())));

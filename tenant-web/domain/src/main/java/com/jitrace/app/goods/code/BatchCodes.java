@@ -17,7 +17,7 @@ import org.bouncycastle.crypto.params.HKDFParameters;
  * Derives all codes of one batch from its key, so that none is stored: code, salt, commitment and hidden code of item i, and i from a code
  * (docs/spec/codes.md; FF1 is NIST SP 800-38G, HKDF is RFC 5869). Not thread-safe.
  */
-public final class BatchCodes {
+final class BatchCodes {
     private static final int INDEX_BITS = 26;
     static final int COUNT_MAX = 1 << INDEX_BITS;
     /** The index fills the highest bits of the first half. */
@@ -59,7 +59,7 @@ public final class BatchCodes {
     }
 
     /** The code of item i. */
-    public Code code(int index) {
+    Code code(int index) {
         if (index < 0 || index >= count) {
             throw new IllegalArgumentException("the batch has items 0 to " + (count - 1) + ", not " + index);
         }
@@ -71,7 +71,7 @@ public final class BatchCodes {
     }
 
     /** The index of a code; empty when this batch has no such code. All checks always run, so that the time does not show which one failed. */
-    public OptionalInt index(Code code) {
+    OptionalInt index(Code code) {
         String body = code.body();
         int half = Code.BODY_SYMBOLS / 2;
         BodyCipher.Body plain =
@@ -123,7 +123,7 @@ public final class BatchCodes {
     }
 
     /** The hidden code that belongs to a code of this batch. */
-    public String inner(Code code) {
+    String inner(Code code) {
         byte[] mac = claimMac.doFinal((gtin.value() + code.value()).getBytes(StandardCharsets.US_ASCII));
         long bits = ByteBuffer.wrap(mac).getLong() >>> 4;
         StringBuilder text = new StringBuilder(INNER_SYMBOLS + 1);

@@ -41,7 +41,7 @@ public class CodeDownload {
     }
 
     /** A list that was given to a user of another organisation, without a job of this brand; the entry names that organisation. */
-    CodeDownload(String ref, SignedIn who, int rows, String sha256, long at) {
+    public CodeDownload(String ref, SignedIn who, int rows, String sha256, long at) {
         this.ref = ref;
         this.accountId = who.accountId();
         this.accountName = who.organisationName();

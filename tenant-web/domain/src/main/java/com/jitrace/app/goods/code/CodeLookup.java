@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
 import com.jitrace.chain.merkle.Hash;
@@ -13,8 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -36,14 +36,14 @@ public class CodeLookup {
 
     private final KnownBatches batches;
     private final BatchOwners batchOwners;
-    private final Keyring keyring;
+
     private final CommitmentTreeCache trees;
 
     @Inject
-    CodeLookup(KnownBatches batches, BatchOwners batchOwners, Keyring keyring, CommitmentTreeCache trees) {
+    CodeLookup(KnownBatches batches, BatchOwners batchOwners, CommitmentTreeCache trees) {
         this.batches = batches;
         this.batchOwners = batchOwners;
-        this.keyring = keyring;
+
         this.trees = trees;
     }
 
@@ -74,7 +74,8 @@ public class CodeLookup {
     private static Map<Code, IssuedItem> locate(KnownBatches.Batch batch, List<Code> codes) {
         return batch.withCodes(derived -> {
             Map<Code, IssuedItem> found = new LinkedHashMap<>();
-            codes.forEach(code -> derived.index(code).ifPresent(index -> found.put(code, batch.item(code, index))));
+            codes.forEach(code -> derived.index(code)
+                    .ifPresent(index -> found.put(code, batch.facts().item(code, index))));
             return found;
         });
     }
@@ -95,28 +96,15 @@ public class CodeLookup {
                 .toList();
     }
 
-    /** The first item of a batch, with its product and brand; empty when the chain has no such batch of a brand on this platform. */
-    public Optional<IssuedItem> locateFirst(String ref) {
-        return batch(ref).map(KnownBatches.Batch::first);
+    /** Empty when the chain has no such batch of a brand on this platform. */
+    public Optional<IssuedBatch> findBatch(String ref) {
+        return batch(ref).map(KnownBatches.Batch::facts);
     }
 
-    /** The same for any item of the batch, counted from 0. */
-    public Optional<IssuedItem> locate(String ref, int index) {
-        return batch(ref)
-                .filter(batch -> index >= 0 && index < batch.first().batchCount())
-                .map(batch -> batch.item(batch.withCodes(codes -> codes.code(index)), index));
-    }
-
-    /** The codes of items first…last of a batch that this brand ordered; in a transaction on the brand's database. */
-    public List<Code> codes(Session session, OrganisationId brand, String ref, int first, int last) {
-        CodeBatch batch = session.find(CodeBatch.class, ref);
-        if (batch == null) {
-            return List.of();
-        }
-        BatchCodes derived = derive(session, brand, batch);
-        return java.util.stream.IntStream.rangeClosed(first, Math.min(last, batch.count() - 1))
-                .mapToObj(derived::code)
-                .toList();
+    /** Gives the index of each code of one of the brand's batches; call it in a transaction on the brand's database. */
+    public Function<Code, OptionalInt> indexes(Session session, OrganisationId brand, String ref) {
+        KnownBatches.Batch batch = batches.of(session, brand, ref).orElseThrow();
+        return code -> batch.withCodes(codes -> codes.index(code));
     }
 
     /** Whether the typed text could be some item's hidden code, and so is no typing error. */
@@ -126,23 +114,12 @@ public class CodeLookup {
 
     /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
     public boolean isHiddenCode(Session session, IssuedItem item, String typed) {
-        String hidden = derive(session, item.brand(), session.find(CodeBatch.class, item.ref()))
-                .inner(item.code());
+        String hidden = batches.of(session, item.brand(), item.ref())
+                .orElseThrow()
+                .withCodes(codes -> codes.inner(item.code()));
         return MessageDigest.isEqual(
                 hidden.getBytes(StandardCharsets.UTF_8),
                 CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** The codes of these items of such a batch, in their order. */
-    public List<Code> codes(Session session, OrganisationId brand, String ref, IntStream indexes) {
-        return indexes.mapToObj(derive(session, brand, session.find(CodeBatch.class, ref))::code)
-                .toList();
-    }
-
-    /** The secret (32 bytes) from which the keys of a batch's NFC tags come; in a session on its brand's database. */
-    public byte[] tagSecret(Session session, OrganisationId brand, String ref) {
-        byte[] wrapped = session.find(CodeBatch.class, ref).wrappedKey();
-        return BatchCodes.derive(keyring.unwrapBatchKey(session, brand, ref, wrapped), ref, "tag");
     }
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */
@@ -152,11 +129,5 @@ public class CodeLookup {
                 .orElseThrow()
                 .withCodes(derived ->
                         new CodeOpening(derived.salt(item.index()), tree.path(item.index(), derived::commitment)));
-    }
-
-    /** All codes of a batch, for a caller that may have them; in a transaction on the brand's database. */
-    public BatchCodes derive(Session session, OrganisationId brand, CodeBatch batch) {
-        byte[] key = keyring.unwrapBatchKey(session, brand, batch.ref(), batch.wrappedKey());
-        return new BatchCodes(batch.ref(), batch.gtin(), batch.count(), key);
     }
 }

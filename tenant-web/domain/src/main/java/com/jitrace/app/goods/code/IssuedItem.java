@@ -14,4 +14,8 @@ public record IssuedItem(Code code, OrganisationId brand, String productId, Gtin
     public String ref() {
         return code.ref();
     }
+
+    public IssuedBatch batch() {
+        return new IssuedBatch(ref(), brand, productId, gtin, batchCount);
+    }
 }

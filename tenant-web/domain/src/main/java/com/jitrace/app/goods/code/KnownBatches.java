@@ -26,33 +26,35 @@ class KnownBatches {
 
     /** A batch that is on the chain. */
     static final class Batch {
-        private final IssuedItem first;
+        private final IssuedBatch facts;
         private final byte[] key;
 
         /** Deriving the keys costs more than finding an item, so the last user leaves them to the next. */
         private final Queue<BatchCodes> spare = new ArrayBlockingQueue<>(SPARE_CIPHERS_MAX);
 
         private Batch(OrganisationId brand, CodeBatch row, byte[] key) {
-            Code code = new BatchCodes(row.ref(), row.gtin(), row.count(), key).code(0);
-            this.first = new IssuedItem(code, brand, row.productId(), row.gtin(), 0, row.count());
+            this.facts = new IssuedBatch(row.ref(), brand, row.productId(), row.gtin(), row.count());
             this.key = key;
         }
 
-        IssuedItem first() {
-            return first;
+        IssuedBatch facts() {
+            return facts;
+        }
+
+        BatchCodes newCodes() {
+            return new BatchCodes(facts.ref(), facts.gtin(), facts.batchCount(), key);
+        }
+
+        byte[] tagSecret() {
+            return BatchCodes.derive(key, facts.ref(), "tag");
         }
 
         /** The work must not keep the codes, because they serve one thread at a time. */
         <T> T withCodes(Function<BatchCodes, T> work) {
-            BatchCodes codes = Objects.requireNonNullElseGet(
-                    spare.poll(), () -> new BatchCodes(first.ref(), first.gtin(), first.batchCount(), key));
+            BatchCodes codes = Objects.requireNonNullElseGet(spare.poll(), this::newCodes);
             T result = work.apply(codes);
             spare.offer(codes);
             return result;
-        }
-
-        IssuedItem item(Code code, int index) {
-            return new IssuedItem(code, first.brand(), first.productId(), first.gtin(), index, first.batchCount());
         }
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.context.ProductLabels;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -34,15 +35,15 @@ public class WritingCodeExport implements JobHandler {
     private static final int ITEMS_PER_LOOK = 256;
 
     private final Databases databases;
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
     private final LabelAddresses addresses;
     private final ProductLabels labels;
 
     @Inject
-    WritingCodeExport(Databases databases, CodeLookup codeLookup, LabelAddresses addresses, ProductLabels labels) {
+    WritingCodeExport(Databases databases, RevealingCodes revealing, LabelAddresses addresses, ProductLabels labels) {
         this.labels = labels;
         this.databases = databases;
-        this.codeLookup = codeLookup;
+        this.revealing = revealing;
         this.addresses = addresses;
     }
 
@@ -54,7 +55,7 @@ public class WritingCodeExport implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         CodeExport export = CodeExport.read(run.parameters());
-        BatchCodes codes = codes(run, export.ref());
+        BatchCodes codes = codes(run, export.ref(), export.last() - export.first() + 1);
         Optional<List<String>> lines =
                 export.format() == CodeExport.Format.SVG || export.format() == CodeExport.Format.PDF
                         ? labels.printedLines(run.organisation(), codes.gtin().value())
@@ -97,9 +98,21 @@ public class WritingCodeExport implements JobHandler {
     }
 
     private BatchCodes codes(JobRun run, String ref) {
-        return databases.of(
-                run.organisation(),
-                session -> codeLookup.derive(session, run.organisation(), session.find(CodeBatch.class, ref)));
+        return codes(
+                run,
+                ref,
+                databases.of(
+                        run.organisation(),
+                        session -> session.find(CodeBatch.class, ref).count()));
+    }
+
+    private BatchCodes codes(JobRun run, String ref, int count) {
+        return databases
+                .of(
+                        run.organisation(),
+                        session ->
+                                revealing.openOwn(session, run.organisation(), CodePurpose.APPROVED_FILE, ref, count))
+                .everything();
     }
 
     private void writeLines(JobRun run, CodeExport export, BatchCodes codes, OutputStream out, IntConsumer written)

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -35,25 +34,29 @@ public class KnownItems {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String typed) {
-        return known(LabelText.code(typed).flatMap(codeLookup::locate));
+        return LabelText.code(typed).flatMap(codeLookup::locate).flatMap(item -> known(item.ref(), item.index()));
     }
 
     /** The item with this index in a batch, counted from 0. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String ref, int index) {
-        return known(codeLookup.locate(ref, index));
+        return known(ref, index);
     }
 
-    private Optional<KnownItem> known(Optional<IssuedItem> located) {
+    private Optional<KnownItem> known(String ref, int index) {
         OrganisationId self = user.required().organisation();
-        return located.flatMap(item -> databases
-                .of(self, session -> {
-                    ItemState state = model.state(session, item.ref(), item.index());
-                    return state.status().isEmpty()
-                            ? Optional.<KnownItem>empty()
-                            : Optional.of(
-                                    new KnownItem(state, model.journey(session, item.ref(), item.index()), false));
-                })
-                .map(known -> new KnownItem(known.state(), known.journey(), recalled.isRecalled(item))));
+        return codeLookup
+                .findBatch(ref)
+                .filter(batch -> index >= 0 && index < batch.batchCount())
+                .flatMap(batch -> databases
+                        .of(self, session -> {
+                            ItemState state = model.state(session, batch.ref(), index);
+                            return state.status().isEmpty()
+                                    ? Optional.<KnownItem>empty()
+                                    : Optional.of(
+                                            new KnownItem(state, model.journey(session, batch.ref(), index), false));
+                        })
+                        .map(known ->
+                                new KnownItem(known.state(), known.journey(), recalled.isRecalled(batch, index))));
     }
 }

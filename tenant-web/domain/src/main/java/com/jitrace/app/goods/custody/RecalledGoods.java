@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
@@ -52,7 +52,7 @@ public class RecalledGoods {
     public record Words(String reason, String remedy) {}
 
     /** The range from the first to the last of the relevant items of a batch. */
-    private record Hull(IssuedItem batch, Run.Span span) {}
+    private record Hull(IssuedBatch batch, Run.Span span) {}
 
     private record Flagged(Hull hull, Run.Span span, Words words) {
         boolean goesOnWith(Flagged next) {
@@ -138,8 +138,8 @@ public class RecalledGoods {
     }
 
     /** Whether an item is recalled; the caller has checked that the organisation may see it. */
-    boolean isRecalled(IssuedItem item) {
-        return !flagged(item.brand(), List.of(new Hull(item, new Run.Span(item.index(), item.index()))))
+    boolean isRecalled(IssuedBatch batch, int index) {
+        return !flagged(batch.brand(), List.of(new Hull(batch, new Run.Span(index, index))))
                 .isEmpty();
     }
 
@@ -159,7 +159,7 @@ public class RecalledGoods {
     private Optional<Hull> hull(OrganisationId self, BatchItems items) {
         Run.Span span = new Run.Span(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
-        return visibleCodes.locateFirst(self, items.batch()).map(batch -> new Hull(batch, span));
+        return visibleCodes.findBatch(self, items.batch()).map(batch -> new Hull(batch, span));
     }
 
     private List<Flagged> flagged(OrganisationId brand, List<Hull> hulls) {
@@ -211,7 +211,7 @@ public class RecalledGoods {
     }
 
     /** The items of a batch that a recall covers; call it in the brand's database. */
-    private List<Run.Span> spans(Session session, RecallFlag.Target target, IssuedItem batch) {
+    private List<Run.Span> spans(Session session, RecallFlag.Target target, IssuedBatch batch) {
         Run.Span whole = new Run.Span(0, batch.batchCount() - 1);
         return switch (target.scope()) {
             case "product" -> target.target().equals(batch.productId()) ? List.of(whole) : List.of();
@@ -224,7 +224,7 @@ public class RecalledGoods {
         };
     }
 
-    private static List<Run.Span> spans(List<ItemRun> rows, IssuedItem batch) {
+    private static List<Run.Span> spans(List<ItemRun> rows, IssuedBatch batch) {
         return rows.stream()
                 .filter(row -> row.ref().equals(batch.ref()))
                 .map(row -> row.run().span())

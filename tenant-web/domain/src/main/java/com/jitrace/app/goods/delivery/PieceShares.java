@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.geo.Areas;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
@@ -45,7 +45,7 @@ class PieceShares {
         Map<String, Pieces> byBrand = new TreeMap<>();
         Map<String, Set<String>> products = new TreeMap<>();
         for (String ref : pieces.refs()) {
-            Optional<IssuedItem> batch = visibleCodes.locateFirst(self, ref);
+            Optional<IssuedBatch> batch = visibleCodes.findBatch(self, ref);
             batch.ifPresent(found -> {
                 String brand = found.brand().value();
                 Pieces some = pieces.and(Pieces.of(ref, 0, found.batchCount() - 1));

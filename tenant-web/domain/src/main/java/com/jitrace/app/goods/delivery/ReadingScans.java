@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.selection.Pieces;
@@ -77,7 +78,7 @@ class ReadingScans {
     private Pieces stretch(OrganisationId self, Matcher named) {
         int first = Integer.parseInt(named.group(2));
         int last = named.group(3) == null ? first : Integer.parseInt(named.group(3));
-        Optional<IssuedItem> batch = visibleCodes.locateFirst(self, named.group(1));
+        Optional<IssuedBatch> batch = visibleCodes.findBatch(self, named.group(1));
         return batch.isEmpty() || last < first || last >= batch.get().batchCount()
                 ? Pieces.NONE
                 : Pieces.of(named.group(1), first, last);

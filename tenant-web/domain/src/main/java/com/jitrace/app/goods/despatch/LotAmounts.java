@@ -2,7 +2,7 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.selection.Pieces;
@@ -37,8 +37,8 @@ class LotAmounts {
 
     Set<OrganisationId> brands(Pieces pieces) {
         return pieces.refs().stream()
-                .flatMap(ref -> codeLookup.locateFirst(ref).stream())
-                .map(IssuedItem::brand)
+                .flatMap(ref -> codeLookup.findBatch(ref).stream())
+                .map(IssuedBatch::brand)
                 .collect(Collectors.toSet());
     }
 
@@ -48,7 +48,7 @@ class LotAmounts {
         for (Pieces.Stretch bounds : DespatchSteps.bounds(pieces)) {
             Pieces ofBatch = pieces.and(Pieces.of(List.of(bounds)));
             amounts.addAll(codeLookup
-                    .locateFirst(bounds.ref())
+                    .findBatch(bounds.ref())
                     .filter(batch -> brands.contains(batch.brand()))
                     .map(batch -> databases.read(batch.brand(), session -> of(session, batch, bounds.span(), ofBatch)))
                     .orElseGet(() -> List.of(unidentified(ofBatch.count()))));
@@ -60,7 +60,7 @@ class LotAmounts {
         return new LotAmount("", "", "", items);
     }
 
-    private List<LotAmount> of(Session session, IssuedItem batch, Run.Span span, Pieces pieces) {
+    private List<LotAmount> of(Session session, IssuedBatch batch, Run.Span span, Pieces pieces) {
         String product = session.find(Product.class, batch.productId()).name();
         Map<String, List<Pieces.Stretch>> byLot =
                 Run.within(model.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())

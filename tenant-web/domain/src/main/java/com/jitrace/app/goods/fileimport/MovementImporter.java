@@ -14,7 +14,6 @@ import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
@@ -93,13 +92,13 @@ public class MovementImporter implements Importer {
 
     @Override
     public boolean allows(ImportOptions options) {
-        return actsOf(unitOfWork.user()).contains(options.text(ACT));
+        return actsOf(unitOfWork).contains(options.text(ACT));
     }
 
     /** Those that the user's roles allow. */
-    public static List<String> actsOf(SignedIn who) {
+    public static List<String> actsOf(UnitOfWork unitOfWork) {
         return Stream.of(TableAct.values())
-                .filter(one -> MovementRoles.allow(who, one.act()))
+                .filter(one -> MovementRoles.allow(unitOfWork, one.act()))
                 .map(TableAct::written)
                 .toList();
     }

@@ -69,7 +69,7 @@ class ActionChecks {
                 key,
                 first -> databases
                         .read(
-                                draft.self,
+                                one.goods.getFirst().party().tenant(),
                                 session -> lots.find(
                                         session, one.products().iterator().next(), lot))
                         .map(ProductionLot::days)

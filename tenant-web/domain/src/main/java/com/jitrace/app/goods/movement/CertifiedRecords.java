@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -80,9 +80,9 @@ class CertifiedRecords {
                                         .map(row -> row.ref())
                                         .collect(Collectors.toSet()));
         Set<String> products = refs.stream()
-                .map(codeLookup::locateFirst)
+                .map(codeLookup::findBatch)
                 .flatMap(Optional::stream)
-                .map(IssuedItem::productId)
+                .map(IssuedBatch::productId)
                 .collect(Collectors.toSet());
         int count = goods instanceof Goods.Loose ? (int) goods.touches() : 0;
         return new BrandShare(party, party.tenant().equals(self), goods, products, count);

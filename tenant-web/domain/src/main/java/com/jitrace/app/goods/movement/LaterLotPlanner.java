@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -37,6 +38,8 @@ class LaterLotPlanner {
                 .toList();
         if (!goods.refusals().isEmpty()) {
             return new MovementPlan.Refused(goods.refusals());
+        } else if (!goods.shares().stream().allMatch(BrandShare::own)) {
+            return MovementPlan.refused("", "capture.only-brand");
         } else if (!Lots.isLabel(command.lot()) || products.size() != 1) {
             return MovementPlan.refused(
                     command.lot(), products.size() == 1 ? "capture.lot-form" : "capture.lot-one-product");

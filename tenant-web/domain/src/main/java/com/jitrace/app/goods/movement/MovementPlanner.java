@@ -112,7 +112,7 @@ class MovementPlanner {
         CheckedSteps checked = checker.check(who.organisation(), steps);
         List<CheckedSteps.RefusedStep> refused = checked.refused();
         return refused.isEmpty()
-                ? new MovementPlan.Ready(writer.of(who, checked))
+                ? new MovementPlan.Deferred(() -> new MovementPlan.Ready(writer.of(who, checked)))
                 : new MovementPlan.Refused(refused.stream()
                         .filter(one ->
                                 one.step().act() == refused.getFirst().step().act())
@@ -123,7 +123,7 @@ class MovementPlanner {
 
     /** Scanned labels can carry lots and days; each lot is then a step of its own. */
     private MovementPlan release(SignedIn who, ReleaseGoods command, Map<String, String> values) {
-        Action.Release stated = new Action.Release(command.lot(), LotDays.NONE);
+        Action.Release stated = new Action.Release(command.lot(), command.days());
         if (!(command.goods() instanceof Selection.Codes(List<String> typed))
                 || typed.isEmpty()
                 || typed.size() > Selection.Codes.CODES_MAX) {

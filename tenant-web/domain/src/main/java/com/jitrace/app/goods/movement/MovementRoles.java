@@ -18,6 +18,9 @@ import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.entry.Act;
 
 /** Which roles may record which act. */
@@ -25,26 +28,37 @@ public final class MovementRoles {
 
     private MovementRoles() {}
 
-    public static boolean allow(SignedIn who, Act act) {
+    /** For the signed-in user; call it outside transactions. */
+    public static boolean allow(UnitOfWork unitOfWork, Act act) {
+        SignedIn who = unitOfWork.user();
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
                 || switch (act) {
                     case SHIP, RECEIVE, PACK, OBSERVE -> who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER);
                     case SELL, RETURN, UNPACK, CORRECT -> who.has(Role.DISTRIBUTOR);
                     case ASSEMBLE, DISASSEMBLE, DESTROY -> who.has(Role.SUPPLIER);
+                    case RELEASE ->
+                        (who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER)) && isContractManufacturer(unitOfWork);
                     default -> false;
                 };
     }
 
-    static void require(SignedIn who, Act act) {
-        if (!allow(who, act)) {
+    private static boolean isContractManufacturer(UnitOfWork unitOfWork) {
+        return unitOfWork.readDatabaseOf(
+                        unitOfWork.user().organisation(),
+                        Sql.of("SELECT ?", ReadModel.anyAuthorisationFor(Act.RELEASE.written()))::number)
+                == 1;
+    }
+
+    public static void require(UnitOfWork unitOfWork, Act act) {
+        if (!allow(unitOfWork, act)) {
             throw new NotAllowed("your role does not allow this");
         }
     }
 
-    static void require(SignedIn who, MovementCommand command) {
+    static void require(UnitOfWork unitOfWork, MovementCommand command) {
         require(
-                who,
+                unitOfWork,
                 switch (command) {
                     case ReleaseGoods release -> Act.RELEASE;
                     case ReleaseRange release -> Act.RELEASE;

@@ -52,7 +52,7 @@ public class RecordingMovements {
 
     /** The known reasons against the command; writes nothing. */
     public List<Refusal> check(MovementCommand command) {
-        MovementRoles.require(unitOfWork.user(), command);
+        MovementRoles.require(unitOfWork, command);
         return planner.plan(unitOfWork.user(), command, Map.of()) instanceof MovementPlan.Refused refused
                 ? refused.refusals()
                 : List.of();
@@ -66,7 +66,7 @@ public class RecordingMovements {
     /** @param values of packs' fields by {@code pack.attribute}, for a release, shipment, receipt, sale, return or business step */
     public Recorded record(MovementCommand command, Map<String, String> values) {
         SignedIn who = unitOfWork.user();
-        MovementRoles.require(who, command);
+        MovementRoles.require(unitOfWork, command);
         MovementPlan plan = planner.plan(who, command, values);
         if (!(plan instanceof MovementPlan.Refused refused)) {
             return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
@@ -109,7 +109,7 @@ public class RecordingMovements {
 
     private SignedIn userFor(List<Step> steps) {
         SignedIn who = unitOfWork.user();
-        steps.stream().map(Step::act).distinct().forEach(act -> MovementRoles.require(who, act));
+        steps.stream().map(Step::act).distinct().forEach(act -> MovementRoles.require(unitOfWork, act));
         return who;
     }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the rules of one stage are told of a step beside its goods. Steps with equal questions are asked about together. */
 record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDate> day, Map<String, String> values) {
@@ -71,7 +72,7 @@ record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDat
 
     /** It matters only for the acts that need no custody. */
     private Pieces scanned(List<PlannedStep> steps) {
-        return action.act() == Act.RETURN || action.act() == Act.OBSERVE
+        return Set.of(Act.RETURN, Act.OBSERVE, Act.RELEASE).contains(action.act())
                 ? BrandShare.looseItemsOf(steps.stream()
                         .filter(one -> one.step.goods().isScanned())
                         .flatMap(one -> one.namedItems.stream())

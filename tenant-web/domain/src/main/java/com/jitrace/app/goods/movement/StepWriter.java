@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchBook;
+import com.jitrace.app.goods.lot.ContractLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.step.Action;
@@ -19,6 +20,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +38,11 @@ class StepWriter {
     private final Lots lots;
     private final UnitLabels labels;
     private final DespatchBook book;
+    private final ContractLots contractLots;
 
     @Inject
-    StepWriter(Recording recording, Lots lots, UnitLabels labels, DespatchBook book) {
+    StepWriter(Recording recording, Lots lots, UnitLabels labels, DespatchBook book, ContractLots contractLots) {
+        this.contractLots = contractLots;
         this.recording = recording;
         this.lots = lots;
         this.labels = labels;
@@ -58,10 +62,38 @@ class StepWriter {
                 advised.computeIfAbsent(ship.to(), book::addressee);
             }
         }
-        return session -> write(session, who, checked, advised);
+        Map<String, String> opened = openLotsOfBrands(checked);
+        return session -> write(session, who, checked, advised, new HashMap<>(opened));
     }
 
-    private Recorded write(Session session, SignedIn who, CheckedSteps checked, Map<String, Party> advised) {
+    /** The ids of the lots that a contract manufacturer names, by {@link Draft#lotKey}. */
+    private Map<String, String> openLotsOfBrands(CheckedSteps checked) {
+        Map<String, String> ids = new HashMap<>();
+        Set<List<Object>> stated = new HashSet<>();
+        for (PlannedEntry entry : checked.entries()) {
+            BrandShare share = entry.share();
+            if (!share.own()
+                    && entry.action() instanceof Action.Release release
+                    && stated.add(List.of(share.products(), release))) {
+                release.lot()
+                        .ifPresent(label -> ids.put(
+                                Draft.lotKey(share.products(), label),
+                                contractLots.open(
+                                        share.party().tenant(),
+                                        share.products().iterator().next(),
+                                        label,
+                                        release.days())));
+            }
+        }
+        return ids;
+    }
+
+    private Recorded write(
+            Session session,
+            SignedIn who,
+            CheckedSteps checked,
+            Map<String, Party> advised,
+            Map<String, String> lotIds) {
         List<BrandShare> received = checked.entries().stream()
                 .filter(entry -> entry.action() instanceof Action.Receive)
                 .map(PlannedEntry::share)
@@ -77,7 +109,7 @@ class StepWriter {
         labels.keepAll(session, numbers);
         List<Long> rows = new ArrayList<>();
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
-            rows.addAll(send(session, who, ofOneAct, advised));
+            rows.addAll(send(session, who, ofOneAct, advised, lotIds));
         }
         Optional<Recorded.Unit> unit = checked.entries().reversed().stream()
                 .filter(entry -> entry.contents().isPresent())
@@ -100,11 +132,16 @@ class StepWriter {
         return all;
     }
 
-    private List<Long> send(Session session, SignedIn who, List<PlannedEntry> planned, Map<String, Party> advised) {
+    private List<Long> send(
+            Session session,
+            SignedIn who,
+            List<PlannedEntry> planned,
+            Map<String, Party> advised,
+            Map<String, String> lotIds) {
         Recording.Entries entries =
                 recording.begin(session, planned.getFirst().event().act().written());
         Map<Goods, DespatchBook.Addressed> advices = new LinkedHashMap<>();
-        Map<String, String> lotIds = new HashMap<>();
+
         for (PlannedEntry entry : planned) {
             BrandShare share = entry.share();
             entries.add(
@@ -136,7 +173,9 @@ class StepWriter {
                 ? new Lots.Named(lotIds.get(key), Optional.empty())
                 : lots.named(session, product.iterator().next(), label.get());
         lotIds.put(key, lot.id());
-        lots.addDays(session, lot.id(), days);
+        if (entry.share().own()) {
+            lots.addDays(session, lot.id(), days);
+        }
         return Optional.of(lot);
     }
 }

@@ -3,6 +3,8 @@ package com.jitrace.app.goods.nfc;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -20,9 +22,11 @@ public class TaggedItems {
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final QueryCache cache;
+    private final RevealingCodes revealing;
 
     @Inject
-    TaggedItems(Databases databases, CodeLookup codeLookup, QueryCache cache) {
+    TaggedItems(Databases databases, CodeLookup codeLookup, QueryCache cache, RevealingCodes revealing) {
+        this.revealing = revealing;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.cache = cache;
@@ -50,7 +54,10 @@ public class TaggedItems {
 
     public TagKeys keys(IssuedItem item) {
         return new TagKeys(
-                databases.read(item.brand(), session -> codeLookup.tagSecret(session, item.brand(), item.ref())),
+                revealing
+                        .open(item.brand(), CodePurpose.TAP_CHECK, item.ref(), 1)
+                        .orElseThrow()
+                        .tagSecret(),
                 item.code());
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.FetchingCodeExports;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -65,8 +65,8 @@ public class TaggingItems implements Decidable {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Outcome ask(Selection.Range items) {
         OrganisationId brand = unitOfWork.user().organisation();
-        Optional<IssuedItem> batch = codeLookup
-                .locateFirst(Sql.ascii(items.ref()))
+        Optional<IssuedBatch> batch = codeLookup
+                .findBatch(Sql.ascii(items.ref()))
                 .filter(first -> first.brand().equals(brand));
         if (batch.isEmpty()) {
             return new NotAsked(new Refusal("", "capture.unknown-batch"));

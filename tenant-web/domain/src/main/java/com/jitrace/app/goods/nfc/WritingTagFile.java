@@ -2,9 +2,11 @@ package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.FetchingCodeExports;
 import com.jitrace.app.goods.code.LabelAddresses;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -23,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The job that writes the set-up file for an encoder. From its end on, the items count as tagged. */
 @ApplicationScoped
@@ -31,14 +34,14 @@ class WritingTagFile implements JobHandler {
             "item,serial,url,picc_data_offset,mac_offset,ndef_file,file_settings,key0,key1,key2,key3,key4\r\n";
 
     private final Databases databases;
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
     private final LabelAddresses addresses;
     private final Clock clock;
 
     @Inject
-    WritingTagFile(Databases databases, CodeLookup codeLookup, LabelAddresses addresses, Clock clock) {
+    WritingTagFile(Databases databases, RevealingCodes revealing, LabelAddresses addresses, Clock clock) {
         this.databases = databases;
-        this.codeLookup = codeLookup;
+        this.revealing = revealing;
         this.addresses = addresses;
         this.clock = clock;
     }
@@ -55,13 +58,16 @@ class WritingTagFile implements JobHandler {
         int first = Math.toIntExact(run.parameters().whole("first"));
         int last = first + Math.toIntExact(run.parameters().whole("count")) - 1;
         BaseUrl site = addresses.of(brand);
-        String gtin = codeLookup.locateFirst(ref).orElseThrow().gtin().value();
+        RevealedCodes revealed = revealing
+                .open(brand, CodePurpose.TAG_FILE, ref, last - first + 1L)
+                .orElseThrow();
+        String gtin = revealed.batch().gtin().value();
         Function<Code, TagContent> content = code -> new TagContent(site.digitalLink(gtin, code.value()));
-        List<Code> codes = databases.of(brand, session -> codeLookup.codes(session, brand, ref, first, last));
+        List<Code> codes = revealed.codes(IntStream.rangeClosed(first, last));
         if (!content.apply(codes.getFirst()).fitsOnChip()) {
             return new JobResult.NotDone("tags.address-too-long", site.host());
         }
-        byte[] secret = databases.of(brand, session -> codeLookup.tagSecret(session, brand, ref));
+        byte[] secret = revealed.tagSecret();
         SecretResult result = new SecretResult(run);
         try (OutputStream out = result.open()) {
             out.write(HEADER.getBytes(StandardCharsets.US_ASCII));

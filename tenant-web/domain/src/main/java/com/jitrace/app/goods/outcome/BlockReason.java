@@ -8,6 +8,8 @@ public enum BlockReason {
     RELEASED,
     SOLD,
     NOT_SOLD,
+    /** A contract manufacturer named them by numbers that are in none of its print orders. */
+    NOT_PRINTED_HERE,
     /** A partner that did not sell them names them by their numbers. */
     CODES_NEEDED,
     /** A buyer has registered them. */

@@ -61,12 +61,19 @@ class CheckingPackings {
         this.movements = movements;
     }
 
-    /** The signed-in brand's own items among these codes. */
+    /** The items among these codes that are the organisation's own, or of a brand for which it works. */
     Map<Code, IssuedItem> ownItems(List<Code> codes) {
-        OrganisationId brand = unitOfWork.user().organisation();
-        Map<Code, IssuedItem> items = new HashMap<>(visibleCodes.locate(brand, codes));
-        items.values().removeIf(item -> !item.brand().equals(brand));
-        return items;
+        return visibleCodes.locate(unitOfWork.user().organisation(), codes);
+    }
+
+    /** Whose goods are in the open case, or else on the open pallet. */
+    Optional<OrganisationId> brandAt(Station station) {
+        String any = station.items().isEmpty()
+                ? station.cases().getFirst().value()
+                : station.items().getFirst().value();
+        return resolver.resolve(unitOfWork.user().organisation(), new Selection.Codes(List.of(any))).shares().stream()
+                .findFirst()
+                .map(share -> share.party().tenant());
     }
 
     /** Those of these numbers that a case or pallet has already. */
@@ -152,7 +159,7 @@ class CheckingPackings {
 
     /** The items of this one's batch that the record has in the lot. */
     private BitSet inLot(IssuedItem item, String label) {
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inDatabaseOf(item.brand(), session -> {
             BitSet items = new BitSet();
             lots.find(session, item.productId(), label)
                     .ifPresent(lot -> Sql.of(

@@ -72,7 +72,7 @@ public class LineImporter implements Importer {
 
     @Override
     public Set<Role> roles() {
-        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
     }
 
     @Override

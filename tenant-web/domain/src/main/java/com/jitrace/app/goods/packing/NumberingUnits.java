@@ -22,7 +22,7 @@ import org.hibernate.Session;
  * given out once.
  */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class NumberingUnits {
     private static final String EXTENSION = "0";
     private static final int SERIAL_AND_PREFIX_DIGITS = Sscc.DIGITS - 2;
@@ -43,13 +43,18 @@ public class NumberingUnits {
         return prefix(user.required().organisation()).isPresent();
     }
 
+    /** Whether it or a brand for which it packs has one. */
+    boolean isPossibleForAnyBrand() {
+        return organisations.parties(user.required().organisation()).stream()
+                .anyMatch(party -> prefix(party.tenant()).isPresent());
+    }
+
     /** The next number that no unit has; it is not given out again. Empty without a prefix, or when all numbers are used. */
     public Optional<Sscc> next() {
         return nextOf(user.required().organisation(), 1).stream().findFirst();
     }
 
     /** The next numbers of a brand for which this organisation packs, in one transaction; fewer when they are used up, and none without a prefix. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
     public List<Sscc> nextOf(OrganisationId brand, int count) {
         return organisations
                 .findParty(user.required().organisation(), brand)

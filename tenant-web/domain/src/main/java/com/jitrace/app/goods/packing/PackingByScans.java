@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.LabelledRelease;
@@ -14,6 +15,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ import org.hibernate.Session;
  * is in the packer's hand, and a closed browser loses nothing. Each step returns its refusals, and none when it was taken.
  */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class PackingByScans {
     private final UnitOfWork unitOfWork;
     private final CheckingPackings checking;
@@ -53,14 +55,16 @@ public class PackingByScans {
     }
 
     public List<Refusal> start(Station.Setup setup) {
-        if (setup.itemsPerCase() < 1
+        if (!MovementRoles.allow(unitOfWork, Act.RELEASE)) {
+            return refused("line.no-right");
+        } else if (setup.itemsPerCase() < 1
                 || setup.itemsPerCase() > Station.ITEMS_PER_CASE_MAX
                 || setup.casesPerPallet() < 0
                 || setup.casesPerPallet() > Station.CASES_PER_PALLET_MAX) {
             return refused("line.sizes", Station.ITEMS_PER_CASE_MAX, Station.CASES_PER_PALLET_MAX);
         } else if (!setup.lot().isEmpty() && !Lots.isLabel(setup.lot())) {
             return refused("capture.lot-form");
-        } else if (setup.numbered() && !numbers.isPossible()) {
+        } else if (setup.numbered() && !numbers.isPossibleForAnyBrand()) {
             return refused("line.no-numbers");
         }
         return unitOfWork.inOwnDatabase(session -> {
@@ -130,6 +134,8 @@ public class PackingByScans {
         Station.Setup setup = station.setup();
         if (item == null) {
             return refused("line.not-own");
+        } else if (own.values().stream().anyMatch(other -> !other.brand().equals(item.brand()))) {
+            return refused("capture.one-brand");
         } else if (!setup.lot().isEmpty()
                 && own.values().stream().anyMatch(other -> !other.productId().equals(item.productId()))) {
             return refused("line.other-product");
@@ -193,7 +199,10 @@ public class PackingByScans {
                 || !to.setup().numbered()) {
             return refusals;
         }
-        return numbers.next().map(number -> label(to, number)).orElseGet(() -> refused("line.no-numbers"));
+        return checking.brandAt(to)
+                .flatMap(brand -> numbers.nextOf(brand, 1).stream().findFirst())
+                .map(number -> label(to, number))
+                .orElseGet(() -> refused("line.no-numbers"));
     }
 
     private List<Refusal> atStation(Function<Station, List<Refusal>> step) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Releases the good labels of a print order with the lot that they show. The wasted ones leave gaps, so no plain range names them. */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ReleasingPrints {
     private final PrintOrderBook book;
     private final CodeStates states;
@@ -31,12 +31,12 @@ public class ReleasingPrints {
     }
 
     /**
-     * Leaves out those that are released already, so it can be repeated. Empty when the brand has no such order.
+     * Leaves out those that are released already, so it can be repeated. Empty when the brand or its contract manufacturer has no such order.
      *
      * @param first counted from 0; the range may reach beyond the order
      */
     public Optional<Recorded> release(String id, int first, int last, Optional<PlaceInput> where) {
-        return book.find(id).filter(book::isOwn).map(order -> {
+        return book.find(id).map(order -> {
             if (order.report().isEmpty()) {
                 return refused("print.report-first");
             }

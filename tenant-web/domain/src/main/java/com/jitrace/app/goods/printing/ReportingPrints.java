@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.code.BatchCodes;
-import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Pieces;
@@ -18,6 +17,8 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Takes the report of a print run. Its wasted codes are cancelled only when the brand accepts it, so that no printer can void good labels. */
@@ -56,7 +57,7 @@ public class ReportingPrints {
         if (entries.size() > WasteList.ENTRIES_MAX) {
             return PrintOutcome.refused("wasted", "print.too-many-entries", WasteList.ENTRIES_MAX);
         }
-        BatchCodes codes = codesOf(rows, order);
+        Function<Code, OptionalInt> codes = codesOf(rows, order);
         WasteList listed = WasteList.read(entries, order, codes);
         WasteList grouped = WasteList.read(
                 WasteList.entries(
@@ -79,8 +80,8 @@ public class ReportingPrints {
         return order.takesReport() && (!order.withdrawn() || book.isOwn(order));
     }
 
-    BatchCodes codesOf(PrintOrderRows rows, PrintOrder order) {
-        return codeLookup.derive(rows.session(), order.brand(), rows.session().find(CodeBatch.class, order.ref()));
+    Function<Code, OptionalInt> codesOf(PrintOrderRows rows, PrintOrder order) {
+        return codeLookup.indexes(rows.session(), order.brand(), order.ref());
     }
 
     /**

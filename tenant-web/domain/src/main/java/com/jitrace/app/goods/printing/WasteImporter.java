@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.code.BatchCodes;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -24,6 +24,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -84,7 +85,7 @@ public class WasteImporter implements Importer {
         PrintOrder order = book.find(check.options().text(ORDER))
                 .filter(reporting::takesReport)
                 .orElseThrow(() -> new UnreadableTable("print.no-report"));
-        BatchCodes codes = book.at(order.brand(), rows -> reporting.codesOf(rows, order));
+        Function<Code, OptionalInt> codes = book.at(order.brand(), rows -> reporting.codesOf(rows, order));
         int printed = WrittenNumber.count(check.options().text(PRINTED)).orElse(0);
         check.askAboutStatus();
         List<String> ranges = ranges(wasted(check, order, codes));
@@ -105,7 +106,7 @@ public class WasteImporter implements Importer {
     }
 
     /** The last row about a label counts, because a label can be printed again. */
-    private static BitSet wasted(FileCheck check, PrintOrder order, BatchCodes codes) {
+    private static BitSet wasted(FileCheck check, PrintOrder order, Function<Code, OptionalInt> codes) {
         Function<String, RowStatus> statuses =
                 check.file().has(STATUS) ? RowStatus.below(check.file().header(STATUS)) : cell -> RowStatus.BAD;
         BitSet wasted = new BitSet();

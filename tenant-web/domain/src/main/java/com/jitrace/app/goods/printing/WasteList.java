@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.code.BatchCodes;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.Run;
@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,7 +44,7 @@ record WasteList(Pieces items, List<String> unknown) {
                 .toList();
     }
 
-    static WasteList read(List<String> entries, PrintOrder order, BatchCodes codes) {
+    static WasteList read(List<String> entries, PrintOrder order, Function<Code, OptionalInt> codes) {
         List<Pieces.Stretch> named = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         entries.forEach(entry -> labels(entry, order, codes)
@@ -54,12 +55,12 @@ record WasteList(Pieces items, List<String> unknown) {
     }
 
     /** Empty unless they belong to the order. */
-    static Optional<ItemNumbers> labels(String entry, PrintOrder order, BatchCodes codes) {
+    static Optional<ItemNumbers> labels(String entry, PrintOrder order, Function<Code, OptionalInt> codes) {
         Run.Span ordered = order.span();
         return ItemNumbers.read(order.ref() + " " + entry)
                 .or(() -> ItemNumbers.read(entry))
                 .or(() -> LabelText.code(entry)
-                        .map(codes::index)
+                        .map(codes)
                         .filter(OptionalInt::isPresent)
                         .map(index -> new ItemNumbers(order.ref(), index.getAsInt(), index.getAsInt())))
                 .filter(items -> items.ref().equals(order.ref())

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -11,6 +12,7 @@ import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Codes that are reported as wasted are not released while the report waits for the brand. */
 @ApplicationScoped
@@ -29,15 +31,21 @@ class WastedCodesRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        Pieces released = Pieces.ofItems(movement.shares().stream()
-                .flatMap(share -> share.items().stream())
-                .toList());
+        return movement.shares().stream()
+                .collect(Collectors.groupingBy(share -> share.party().tenant()))
+                .entrySet()
+                .stream()
+                .flatMap(brand -> wasted(brand.getKey(), BrandShare.looseItemsOf(brand.getValue())).stream())
+                .toList();
+    }
+
+    private List<Refusal> wasted(OrganisationId brand, Pieces released) {
         Sql reports = Sql.of(
                 "SELECT ref, wasted FROM print_order WHERE ref IN (?) AND accepted = 0 AND wasted <> ''",
                 released.refs());
         return databases
                 .read(
-                        self,
+                        brand,
                         session -> reports.list(session, row -> ItemRanges.parse(row.getString(1), row.getString(2))))
                 .stream()
                 .flatMap(wasted -> wasted.and(released).stretches().stream().limit(1))

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.code.BatchCodes;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeBatch;
-import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.label.LabelArchive;
 import com.jitrace.app.goods.label.LabelItem;
 import com.jitrace.app.goods.label.LabelProof;
@@ -28,13 +28,13 @@ class WritingPrintFiles implements JobHandler {
 
     private final PrintOrderBook book;
     private final ProofingLabels proofing;
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
 
     @Inject
-    WritingPrintFiles(PrintOrderBook book, ProofingLabels proofing, CodeLookup codeLookup) {
+    WritingPrintFiles(PrintOrderBook book, ProofingLabels proofing, RevealingCodes revealing) {
         this.book = book;
         this.proofing = proofing;
-        this.codeLookup = codeLookup;
+        this.revealing = revealing;
     }
 
     @Override
@@ -56,10 +56,13 @@ class WritingPrintFiles implements JobHandler {
     }
 
     private JobResult write(JobRun run, PrintOrder order, LabelProof.Printable proof) throws IOException {
-        BatchCodes codes = book.at(
-                order.brand(),
-                rows -> codeLookup.derive(
-                        rows.session(), order.brand(), rows.session().find(CodeBatch.class, order.ref())));
+        RevealedCodes codes = revealing
+                .open(
+                        order.brand(),
+                        CodePurpose.APPROVED_FILE,
+                        order.ref(),
+                        order.items().count())
+                .orElseThrow();
         int[] indexes = order.items().stretches().stream()
                 .flatMapToInt(one ->
                         IntStream.rangeClosed(one.span().first(), one.span().last()))
@@ -74,7 +77,7 @@ class WritingPrintFiles implements JobHandler {
                                     order.ref(),
                                     indexes[position] + 1,
                                     code.value(),
-                                    order.hasHiddenCodes() ? codes.inner(code) : "");
+                                    order.hasHiddenCodes() ? codes.hidden(code).reveal() : "");
                         },
                         done -> run.progress(done, indexes.length),
                         result.open());

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -78,9 +79,9 @@ public class Commissioning {
         return visibleCodes.locate(self, codes);
     }
 
-    /** The first item of a batch, if the organisation works for its brand. */
-    public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
-        return visibleCodes.locateFirst(self, ref);
+    /** A batch, if the organisation works for its brand. */
+    public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
+        return visibleCodes.findBatch(self, ref);
     }
 
     /** Present if the party may commission, but not at this place: the chain would refuse each entry. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -114,20 +115,20 @@ public final class SelectedItems {
         }
         for (BatchItems some : items) {
             visibleCodes
-                    .locateFirst(self, some.batch())
+                    .findBatch(self, some.batch())
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
                             () -> refusals.add(new Refusal(some.batch(), "capture.unknown-batch")));
         }
     }
 
-    private void add(IssuedItem batch, Ranges items) {
+    private void add(IssuedBatch batch, Ranges items) {
         ranges.computeIfAbsent(batch.brand(), brand -> new TreeMap<>()).put(batch.ref(), items);
         products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
     }
 
     private void addRange(Selection.Range range, OrganisationId self, VisibleCodes visibleCodes) {
-        Optional<IssuedItem> batch = visibleCodes.locateFirst(self, range.ref());
+        Optional<IssuedBatch> batch = visibleCodes.findBatch(self, range.ref());
         if (batch.isEmpty()) {
             refusals.add(new Refusal(range.ref(), "capture.unknown-batch"));
         } else if (range.first() < 0

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.selection;
 
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -119,8 +119,8 @@ public class SelectionResolver {
     private Optional<BrandShare> share(
             OrganisationId self, String name, Optional<UnitContents.Content> content, Consumer<Refusal> wrong) {
         List<BatchItems> items = content.map(UnitContents.Content::items).orElse(List.of());
-        List<IssuedItem> batches = items.stream()
-                .flatMap(some -> visibleCodes.locateFirst(self, some.batch()).stream())
+        List<IssuedBatch> batches = items.stream()
+                .flatMap(some -> visibleCodes.findBatch(self, some.batch()).stream())
                 .toList();
         if (batches.isEmpty()) {
             wrong.accept(new Refusal(name.trim(), content.isEmpty() ? "capture.unknown-unit" : "capture.empty-unit"));
@@ -131,7 +131,7 @@ public class SelectionResolver {
                 party(self, brand),
                 brand.equals(self),
                 Goods.unit(found.unit()),
-                batches.stream().map(IssuedItem::productId).collect(Collectors.toSet()),
+                batches.stream().map(IssuedBatch::productId).collect(Collectors.toSet()),
                 ItemLists.count(items)));
     }
 

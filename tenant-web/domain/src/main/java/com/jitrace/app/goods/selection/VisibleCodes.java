@@ -2,6 +2,7 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -37,9 +38,9 @@ public class VisibleCodes {
         return visibleCodes;
     }
 
-    /** The first item of a batch, if this organisation works for its brand. */
-    public Optional<IssuedItem> locateFirst(OrganisationId self, String ref) {
-        return codeLookup.locateFirst(ref).filter(item -> worksFor(self, item.brand()));
+    /** A batch, if this organisation works for its brand. */
+    public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
+        return codeLookup.findBatch(ref).filter(item -> worksFor(self, item.brand()));
     }
 
     /** Visible codes that differ from a mistyped one by one typing error. */

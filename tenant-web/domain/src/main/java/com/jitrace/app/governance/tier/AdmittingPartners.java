@@ -15,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Admits a partner and authorises it, without the operators. */
 @ApplicationScoped
@@ -72,7 +71,7 @@ public class AdmittingPartners {
                             brand,
                             names.organisation(),
                             names.login(),
-                            Set.of(Preset.named(form.kind()).orElseThrow().role()))
+                            Preset.named(form.kind()).orElseThrow().roles())
                     .map(created -> admit(
                             patron.get(),
                             created.organisation(),

@@ -5,6 +5,7 @@ import com.jitrace.app.text.Spelling;
 import com.jitrace.chain.entry.Act;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The acts that a kind of partner needs for its everyday work, its mistakes and its returns. */
@@ -15,7 +16,17 @@ public enum Preset {
     SHOP("shop|store|retailer|laden|magasin|tienda|门店|零售商", "correct observe receive return sell ship unpack"),
     /** Moves no goods. The authorisation says for how long it gets print orders. */
     PRINTER("printer|printshop|druckerei|imprimeur|imprenta|印刷厂|印刷方", "observe"),
-    SUPPLIER("supplier|lieferant|fournisseur|proveedor|供应商", "commission correct observe pack receive ship unpack");
+    SUPPLIER("supplier|lieferant|fournisseur|proveedor|供应商", "commission correct observe pack receive ship unpack"),
+    /** A supplier that builds the parts of others into its own. */
+    ASSEMBLER(
+            "assembler|montagebetrieb|assembleur|ensamblador|组装厂",
+            "assemble commission correct destroy disassemble observe pack receive ship unpack"),
+    PARTS_DISTRIBUTOR("parts_?distributor|teilehandler|零部件经销商", "correct observe pack receive ship unpack"),
+    CONTRACT_MANUFACTURER(
+            "contract_?(manufacturer|packer)|lohn(hersteller|fertiger)|faconnier|maquilador|代工厂",
+            "assemble cancel commission correct destroy disassemble observe pack receive release ship unpack"),
+    /** Holds spare parts. Its repairs are recorded in the brand's name, because the chain lets only the brand work on a sold item. */
+    WORKSHOP("workshop|werkstatt|atelier|taller|维修点", "correct observe receive ship unpack");
 
     private final String words;
     private final String acts;
@@ -40,13 +51,20 @@ public enum Preset {
     /** The act without which such a partner would be of no use. */
     Act essentialAct() {
         return switch (this) {
-            case DISTRIBUTOR, SHOP -> Act.RECEIVE;
+            case CONTRACT_MANUFACTURER -> Act.RELEASE;
+            case ASSEMBLER -> Act.ASSEMBLE;
+            case DISTRIBUTOR, SHOP, PARTS_DISTRIBUTOR, WORKSHOP -> Act.RECEIVE;
             case SUPPLIER -> Act.COMMISSION;
             case PRINTER -> Act.OBSERVE;
         };
     }
 
-    Role role() {
-        return this == SUPPLIER ? Role.SUPPLIER : Role.DISTRIBUTOR;
+    /** Those of its first account. */
+    Set<Role> roles() {
+        return switch (this) {
+            case DISTRIBUTOR, SHOP, PRINTER, PARTS_DISTRIBUTOR, WORKSHOP -> Set.of(Role.DISTRIBUTOR);
+            case SUPPLIER -> Set.of(Role.SUPPLIER);
+            case ASSEMBLER, CONTRACT_MANUFACTURER -> Set.of(Role.DISTRIBUTOR, Role.SUPPLIER);
+        };
     }
 }

@@ -46,6 +46,7 @@ public class SecurityEvent {
         KEY_ROTATED,
         KEY_REVOKED,
         EXPORT,
+        CODES_READ,
         RESTORED,
         RESTORE_CONFIRMED,
         RESTORE_ENDED,

@@ -84,6 +84,11 @@ public class SecurityLog {
         append(session, entry(kind, INSTALLATION, "JiTrace", subject));
     }
 
+    /** The same for what a partner did with the organisation's data; its people are not named. */
+    public void recordOfPartner(Session session, String partner, SecurityEvent.Kind kind, String subject) {
+        append(session, new SecurityEvent(kind, INSTALLATION, partner, subject, ""));
+    }
+
     /** Only notes it: even work on another thread slows the answer enough to tell that the name exists. */
     void recordRefusalLater(Account account) {
         SecurityEvent entry = entry(SecurityEvent.Kind.SIGN_IN_REFUSED, account.id(), account.displayName(), "");

@@ -92,7 +92,11 @@ public class ListingPassports {
     /** The identifier of a row that {@link #list} gave. */
     public ProductIdentifier identifier(PassportRow row) {
         return row.granularity() == Granularity.ITEM
-                ? new ProductIdentifier(row.gtin(), "", subjects.code(row.key()).orElse(""))
+                ? new ProductIdentifier(
+                        row.gtin(),
+                        "",
+                        subjects.code(unitOfWork.user().organisation(), row.key())
+                                .orElse(""))
                 : new ProductIdentifier(row.gtin(), row.qualifier(), "");
     }
 

@@ -3,6 +3,7 @@ package com.jitrace.app.passport.subject;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -31,9 +32,12 @@ public class PassportSubjects {
     private final CodeLookup codeLookup;
     private final Lots lots;
     private final ReadModel readModel;
+    private final RevealingCodes revealing;
 
     @Inject
-    PassportSubjects(Databases databases, CodeLookup codeLookup, Lots lots, ReadModel readModel) {
+    PassportSubjects(
+            Databases databases, CodeLookup codeLookup, Lots lots, ReadModel readModel, RevealingCodes revealing) {
+        this.revealing = revealing;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.lots = lots;
@@ -125,9 +129,9 @@ public class PassportSubjects {
     }
 
     /** The code of an item that has versions of its own. */
-    public Optional<String> code(String itemKey) {
-        return codeLookup
-                .locate(PassportSubject.refOf(itemKey), PassportSubject.indexOf(itemKey))
+    public Optional<String> code(OrganisationId brand, String itemKey) {
+        return revealing
+                .item(brand, PassportSubject.refOf(itemKey), PassportSubject.indexOf(itemKey))
                 .map(item -> item.code().value());
     }
 

@@ -9,7 +9,6 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.part.Tracing;
@@ -77,22 +76,24 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return new AsBuilt(List.of(), List.of(new Refusal("", "capture.too-many-items")));
         }
-        LotPicker.Picked picked = picked(scanned, (session, brand) -> picker.fromStock(session, brand, scanned));
+        LotPicker.Picked picked = picked(scanned, (session, own) -> picker.fromStock(session, own, scanned));
         return compare(look(picked), picked, whole);
     }
 
-    private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Party, LotPicker.Picked> pick) {
-        OrganisationId self = unitOfWork.user().organisation();
-        return (scanned.counted().isEmpty() ? Optional.<Party>empty() : picker.brandParty(self))
-                .map(brand -> unitOfWork.inDatabaseOf(self, session -> pick.apply(session, brand)))
-                .orElseGet(() -> new LotPicker.Picked(scanned, Set.of(), List.of()));
+    private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Set<String>, LotPicker.Picked> pick) {
+        if (scanned.counted().isEmpty()) {
+            return new LotPicker.Picked(scanned, List.of(), Set.of(), List.of());
+        }
+        Set<String> own = picker.ownParties(unitOfWork.user().organisation());
+        return unitOfWork.inOwnDatabase(session -> pick.apply(session, own));
     }
 
     private AssemblySnapshot look(LotPicker.Picked picked) {
         return reader.look(
                 picked.scanned().item(),
                 picked.scanned().parts(),
-                picked.scanned().counted());
+                picked.scanned().counted(),
+                picked.pieces());
     }
 
     private AsBuilt compare(AssemblySnapshot bench, LotPicker.Picked picked, boolean whole) {
@@ -155,7 +156,7 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return refused(new Refusal("", "capture.too-many-items"));
         }
-        LotPicker.Picked picked = picked(scanned, (session, brand) -> picker.fromStock(session, brand, scanned));
+        LotPicker.Picked picked = picked(scanned, (session, own) -> picker.fromStock(session, own, scanned));
         AssemblySnapshot bench = look(picked);
         AsBuilt built = compare(bench, picked, whole);
         return built.refusals().isEmpty() && bench.item().isPresent()
@@ -183,8 +184,7 @@ public class AssemblingItems {
         }
         LotPicker.Picked picked = picked(
                 scanned,
-                (session, brand) ->
-                        picker.fromItem(session, brand, scanned, alone.item().get()));
+                (session, own) -> picker.fromItem(session, scanned, alone.item().get()));
         AssemblySnapshot bench = look(picked);
         List<Refusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());

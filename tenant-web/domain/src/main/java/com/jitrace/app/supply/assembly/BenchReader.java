@@ -2,6 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -14,16 +15,18 @@ import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads what this organisation knows of the item, the parts and the lots on a bench. */
@@ -53,6 +56,12 @@ class BenchReader {
 
     /** What this organisation knows of these codes and lots; writes nothing. */
     AssemblySnapshot look(String item, List<String> parts, List<AssemblyRecorder.Amount> counted) {
+        return look(item, parts, counted, List.of());
+    }
+
+    /** @param picked parts that nobody has scanned; their numbers stand for their codes */
+    AssemblySnapshot look(
+            String item, List<String> parts, List<AssemblyRecorder.Amount> counted, List<ItemName> picked) {
         OrganisationId self = unitOfWork.user().organisation();
         List<Refusal> refusals = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
@@ -71,15 +80,21 @@ class BenchReader {
         all.stream()
                 .filter(code -> once.add(code) && !located.containsKey(code))
                 .forEach(code -> refusals.add(new Refusal(code.value(), "capture.unknown-code")));
+        Map<ItemName, NamedPart> onBench = new LinkedHashMap<>();
+        codes.stream()
+                .flatMap(code -> Stream.ofNullable(located.get(code)))
+                .forEach(part -> onBench.put(new ItemName(part.ref(), part.index()), NamedPart.of(part)));
+        picked.forEach(part -> onBench.putIfAbsent(
+                part,
+                new NamedPart(
+                        part.toString(), codeLookup.findBatch(part.batch()).orElseThrow(), part.index())));
         Set<String> own = Set.copyOf(lots.ownParties(self));
         AssemblySnapshot bench = unitOfWork.inDatabaseOf(
                 self,
                 session -> new AssemblySnapshot(
-                        named.map(located::get).map(found -> piece(session, own, found)),
-                        codes.stream()
-                                .distinct()
-                                .filter(located::containsKey)
-                                .map(code -> piece(session, own, known(located, code)))
+                        named.map(located::get).map(found -> piece(session, own, NamedPart.of(found))),
+                        onBench.values().stream()
+                                .map(part -> piece(session, own, part))
                                 .toList(),
                         counted.stream()
                                 .map(some -> lots.counted(session, own, some))
@@ -111,22 +126,25 @@ class BenchReader {
         // the product of a batch is in the database of its brand, which needs a transaction of its own
         known.byRef()
                 .forEach((ref, pieces) -> codeLookup
-                        .locateFirst(ref)
+                        .findBatch(ref)
                         .ifPresent(first -> inside.merge(first.productId(), pieces, Long::sum)));
         return inside;
     }
 
-    private static IssuedItem known(Map<Code, IssuedItem> located, Code code) {
-        return Objects.requireNonNull(located.get(code));
+    private record NamedPart(String name, IssuedBatch batch, int index) {
+        static NamedPart of(IssuedItem item) {
+            return new NamedPart(item.code().value(), item.batch(), item.index());
+        }
     }
 
-    private AssemblySnapshot.Piece piece(Session session, Set<String> own, IssuedItem item) {
-        ItemState state = model.state(session, item.ref(), item.index());
+    private AssemblySnapshot.Piece piece(Session session, Set<String> own, NamedPart part) {
+        IssuedBatch batch = part.batch();
+        ItemState state = model.state(session, batch.ref(), part.index());
         boolean held = own.contains(state.custodian()) && state.addressee().isEmpty();
-        boolean recalled = !model.recalls(session, item.productId(), item.ref(), item.index(), state)
+        boolean recalled = !model.recalls(session, batch.productId(), batch.ref(), part.index(), state)
                 .isEmpty();
         return new AssemblySnapshot.Piece(
-                item.code().value(), item.ref(), item.index(), item.productId(), item.brand(), state, held, recalled);
+                part.name(), batch.ref(), part.index(), batch.productId(), batch.brand(), state, held, recalled);
     }
 
     List<CountedLots.Balance> balances() {

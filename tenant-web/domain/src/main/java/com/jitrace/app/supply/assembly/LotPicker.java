@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -18,6 +17,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
@@ -39,40 +39,41 @@ class LotPicker {
     private static final int DECISIONS_MAX = 200;
 
     /**
-     * The bench with codes in place of the suppliers' lots.
+     * The bench with numbered pieces in place of the suppliers' lots.
      *
      * @param products the part numbers of these lots
      */
-    record Picked(AssemblingItems.Scanned scanned, Set<String> products, List<Refusal> refusals) {}
+    record Picked(
+            AssemblingItems.Scanned scanned, List<ItemName> pieces, Set<String> products, List<Refusal> refusals) {}
 
     private final Organisations organisations;
     private final ReadModel model;
     private final Lots lots;
-    private final CodeLookup codes;
+
     private final Outbox outbox;
 
     @Inject
-    LotPicker(Organisations organisations, ReadModel model, Lots lots, CodeLookup codes, Outbox outbox) {
+    LotPicker(Organisations organisations, ReadModel model, Lots lots, Outbox outbox) {
         this.organisations = organisations;
         this.model = model;
         this.lots = lots;
-        this.codes = codes;
+
         this.outbox = outbox;
     }
 
-    /** Only a brand picks pieces, from its own stock. Call it outside transactions. */
-    Optional<Party> brandParty(OrganisationId self) {
-        return organisations.findParty(self, self);
+    /** Call it outside transactions. */
+    Set<String> ownParties(OrganisationId self) {
+        return organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
     }
 
-    /** Picks the first usable pieces in the brand's stock. */
-    Picked fromStock(Session session, Party brand, AssemblingItems.Scanned scanned) {
-        return pick(session, brand, scanned, ref -> usable(session, brand, ref));
+    /** Picks the first usable pieces in the stock of these parties. */
+    Picked fromStock(Session session, Set<String> own, AssemblingItems.Scanned scanned) {
+        return pick(session, scanned, ref -> usable(session, own, ref));
     }
 
     /** Picks pieces that are in the item. */
-    Picked fromItem(Session session, Party brand, AssemblingItems.Scanned scanned, AssemblySnapshot.Piece item) {
-        return pick(session, brand, scanned, ref -> {
+    Picked fromItem(Session session, AssemblingItems.Scanned scanned, AssemblySnapshot.Piece item) {
+        return pick(session, scanned, ref -> {
             BitSet inside = new BitSet();
             Sql.of(
                             "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
@@ -85,9 +86,8 @@ class LotPicker {
         });
     }
 
-    private Picked pick(
-            Session session, Party brand, AssemblingItems.Scanned scanned, Function<String, BitSet> source) {
-        List<String> parts = new ArrayList<>(scanned.parts());
+    private Picked pick(Session session, AssemblingItems.Scanned scanned, Function<String, BitSet> source) {
+        List<ItemName> parts = new ArrayList<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         Set<String> products = new HashSet<>();
         List<Refusal> refusals = new ArrayList<>();
@@ -106,12 +106,17 @@ class LotPicker {
                 BitSet free = available.computeIfAbsent(record.ref(), source);
                 int[] taken = IntStream.rangeClosed(record.first(), record.last())
                         .filter(free::get)
-                        .limit(Math.max(0, Math.min(wanted, AssemblingItems.CODES_MAX) - parts.size()))
+                        .limit(Math.max(
+                                0,
+                                Math.min(
+                                                wanted,
+                                                AssemblingItems.CODES_MAX
+                                                        - scanned.parts().size())
+                                        - parts.size()))
                         .toArray();
                 if (taken.length > 0) {
                     Arrays.stream(taken).forEach(free::clear);
-                    codes.codes(session, brand.tenant(), record.ref(), Arrays.stream(taken))
-                            .forEach(code -> parts.add(code.value()));
+                    Arrays.stream(taken).forEach(index -> parts.add(new ItemName(record.ref(), index)));
                     products.add(record.productId());
                 }
             }
@@ -125,10 +130,11 @@ class LotPicker {
                 refusals.add(new Refusal(amount.lot(), "assembly.lot-short"));
             }
         }
-        return new Picked(new AssemblingItems.Scanned(scanned.item(), parts, counted), products, refusals);
+        return new Picked(
+                new AssemblingItems.Scanned(scanned.item(), scanned.parts(), counted), parts, products, refusals);
     }
 
-    private BitSet usable(Session session, Party brand, String ref) {
+    private BitSet usable(Session session, Set<String> own, String ref) {
         BitSet free = new BitSet();
         BlockedParts blocked = new BlockedParts(session, model);
         String product =
@@ -136,7 +142,7 @@ class LotPicker {
         for (Run run : model.runs(session, ref)) {
             ItemState state = run.state();
             if (state.status().equals(ItemState.RELEASED)
-                    && state.custodian().equals(brand.id())
+                    && own.contains(state.custodian())
                     && state.addressee().isEmpty()) {
                 free.set(run.first(), run.last() + 1);
                 blocked.either(product, ref, run).stream().forEach(bit -> free.clear(run.first() + bit));

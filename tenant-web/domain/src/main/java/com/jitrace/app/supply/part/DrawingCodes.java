@@ -2,7 +2,6 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.BatchRefs;
-import com.jitrace.app.goods.code.CodeList;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.account.Accounts;
@@ -174,7 +173,7 @@ public class DrawingCodes {
         if (draw.fetched() >= FETCHES_MAX) {
             return new NotFetched("part.fetched-out");
         }
-        Optional<String> csv = list.write(session, party.tenant(), ref, who, address);
+        Optional<String> csv = list.write(session, party, ref, who, address);
         if (csv.isEmpty()) {
             return new Unknown();
         }

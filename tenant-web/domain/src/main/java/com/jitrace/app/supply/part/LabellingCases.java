@@ -78,7 +78,7 @@ public class LabellingCases {
 
     private List<LogisticUnit> named(String ref, List<CaseLabel> cases) {
         SignedIn who = unitOfWork.user();
-        String gtin = codeLookup.locateFirst(ref).orElseThrow().gtin().value();
+        String gtin = codeLookup.findBatch(ref).orElseThrow().gtin().value();
         String part = supplying.drawn().stream()
                 .filter(one -> one.ref().equals(ref))
                 .map(Supplying.Drawn::name)

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.packing.FillingCases;
 import com.jitrace.app.goods.packing.PackingIntoCases;
@@ -36,7 +36,7 @@ public class PackingParts {
      * @param each parts in a case; the last case may have fewer
      */
     public PackingIntoCases.Outcome pack(Selection.Range parts, int each, Optional<PlaceInput> where) {
-        Optional<IssuedItem> batch = batches.locateFirst(user.required().organisation(), parts.ref());
+        Optional<IssuedBatch> batch = batches.findBatch(user.required().organisation(), parts.ref());
         if (batch.isEmpty()
                 || parts.first() < 0
                 || parts.first() > parts.last()

@@ -2,7 +2,8 @@ package com.jitrace.app.supply.recalllist;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -62,14 +63,14 @@ class RecalledCodes {
             .build();
     private final Databases databases;
     private final ReadModel model;
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
     private final Clock clock;
 
     @Inject
-    RecalledCodes(Databases databases, ReadModel model, CodeLookup codeLookup, Clock clock) {
+    RecalledCodes(Databases databases, ReadModel model, RevealingCodes revealing, Clock clock) {
         this.databases = databases;
         this.model = model;
-        this.codeLookup = codeLookup;
+        this.revealing = revealing;
         this.clock = clock;
     }
 
@@ -119,12 +120,9 @@ class RecalledCodes {
         items.forEach((ref, indexes) -> {
             int[] all = indexes.stream().toArray();
             for (int from = 0; from < all.length; from += CODES_AT_ONCE_MAX) {
-                codeLookup
-                        .codes(
-                                session,
-                                brand,
-                                ref,
-                                Arrays.stream(all, from, Math.min(all.length, from + CODES_AT_ONCE_MAX)))
+                revealing
+                        .openOwn(session, brand, CodePurpose.RECALL_FILTER, ref, all.length)
+                        .codes(Arrays.stream(all, from, Math.min(all.length, from + CODES_AT_ONCE_MAX)))
                         .forEach(code -> hashes.add(CodeFilter.hash(code)));
             }
         });

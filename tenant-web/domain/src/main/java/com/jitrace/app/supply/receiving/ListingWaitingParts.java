@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -104,16 +105,16 @@ public class ListingWaitingParts {
 
     private final Databases databases;
     private final FactFinding finding;
-    private final CodeLookup codes;
+    private final RevealingCodes revealing;
     private final UnitLabels labels;
     private final CurrentUser user;
 
     @Inject
     ListingWaitingParts(
-            Databases databases, FactFinding finding, CodeLookup codes, UnitLabels labels, CurrentUser user) {
+            Databases databases, FactFinding finding, RevealingCodes revealing, UnitLabels labels, CurrentUser user) {
         this.databases = databases;
         this.finding = finding;
-        this.codes = codes;
+        this.revealing = revealing;
         this.labels = labels;
         this.user = user;
     }
@@ -165,13 +166,14 @@ public class ListingWaitingParts {
         String goods = row.getString("goods");
         boolean loose = goods.contains("/");
         String label = loose
-                ? codes.codes(
+                ? revealing
+                        .openOwn(
                                 session,
                                 user.required().organisation(),
+                                CodePurpose.SINGLE_ITEM,
                                 row.getString("ref"),
-                                row.getInt("item"),
-                                row.getInt("item"))
-                        .getFirst()
+                                1)
+                        .code(row.getInt("item"))
                         .value()
                 : labels.sscc(session, goods).orElse(goods);
         List<String> named =

@@ -3,7 +3,8 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartState;
@@ -32,16 +33,16 @@ class SnapshotContents {
     private final ReadModel model;
     private final Catalogue catalogue;
     private final UnitLabels labels;
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
     private final FactFinding finding;
 
     @Inject
     SnapshotContents(
-            ReadModel model, Catalogue catalogue, UnitLabels labels, CodeLookup codeLookup, FactFinding finding) {
+            ReadModel model, Catalogue catalogue, UnitLabels labels, RevealingCodes revealing, FactFinding finding) {
         this.model = model;
         this.catalogue = catalogue;
         this.labels = labels;
-        this.codeLookup = codeLookup;
+        this.revealing = revealing;
         this.finding = finding;
     }
 
@@ -66,11 +67,9 @@ class SnapshotContents {
             String name = catalogue.find(session, product).map(Product::name).orElse("");
             // a device of the listed form has no list of what to measure afterwards
             boolean measured = form == TakingSnapshots.Form.LISTED && sample.isMeasured(product);
-            List<Code> codes = codeLookup.codes(
-                    session,
-                    self.organisation(),
-                    ref,
-                    some.stream().mapToInt(part -> part.item().index()));
+            List<Code> codes = revealing
+                    .openOwn(session, self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size())
+                    .codes(some.stream().mapToInt(part -> part.item().index()));
             for (int i = 0; i < codes.size(); i++) {
                 KnownPart part = some.get(i);
                 boolean waits = measured || part.standing().state() == PartState.MEASURE;

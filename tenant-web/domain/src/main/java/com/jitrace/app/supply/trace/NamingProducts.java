@@ -43,7 +43,7 @@ public class NamingProducts {
                         .isPresent());
         return told
                 ? codeLookup
-                        .locateFirst(ref)
+                        .findBatch(ref)
                         .flatMap(item -> catalogue.find(item.brand(), item.productId()))
                         .map(Product::name)
                 : Optional.empty();

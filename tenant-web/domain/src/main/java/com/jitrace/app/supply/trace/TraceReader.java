@@ -99,7 +99,7 @@ class TraceReader {
         Map<String, String> names = new HashMap<>();
         for (String ref : refs) {
             codeLookup
-                    .locateFirst(ref)
+                    .findBatch(ref)
                     .flatMap(item -> catalogue.find(item.brand(), item.productId()))
                     .map(Product::name)
                     .ifPresent(name -> names.put(ref, name));

@@ -40,7 +40,7 @@ final class ParkedBatches {
                 .ifPresent(due -> due.start(threads));
         List<RetriedDelivery> done =
                 deliveries.values().stream().filter(RetriedDelivery::isDone).toList();
-        if (!done.isEmpty()) {
+        if (deliveries.values().removeIf(RetriedDelivery::wasTooEarly) || !done.isEmpty()) {
             deliveries.values().removeAll(done);
             done.forEach(delivery -> deliveredBatches.add(delivery.batchId()));
             openSinceByRow.clear();

@@ -17,4 +17,9 @@ public interface PreSubmitDelivery {
      * @param tenant the brand for which they are signed
      */
     void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements);
+
+    /** The statements need an entry of another outbox that is not final yet. They are parked until the next round. */
+    final class TooEarly extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 }

@@ -27,6 +27,7 @@ final class RetriedDelivery {
     private volatile long retryAt;
     private volatile boolean running;
     private volatile boolean done;
+    private volatile boolean tooEarly;
 
     RetriedDelivery(OrganisationId from, OpenRows.Head batch, Runnable copying, Clock clock) {
         this.from = from;
@@ -51,8 +52,12 @@ final class RetriedDelivery {
         return done;
     }
 
+    boolean wasTooEarly() {
+        return tooEarly;
+    }
+
     boolean isDue() {
-        return !running && !done && clock.millis() >= retryAt;
+        return !running && !done && !tooEarly && clock.millis() >= retryAt;
     }
 
     void start(Executor threads) {
@@ -79,6 +84,8 @@ final class RetriedDelivery {
         try {
             copying.run();
             done = true;
+        } catch (PreSubmitDelivery.TooEarly e) {
+            tooEarly = true;
         } catch (RuntimeException e) {
             int earlier = failures.getAndIncrement();
             retryAt = BACKOFF.retryAt(clock.millis(), earlier);

@@ -63,6 +63,19 @@ public class ReadModel {
                 .list();
     }
 
+    /** Those that one party was given. */
+    public List<CertifiedAuthorisation> authorisationsOf(Session session, String party) {
+        return session.createQuery(
+                        "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
+                .setParameter("party", party)
+                .list();
+    }
+
+    /** A condition: the organisation knows an authorisation for this act, in force or not. */
+    public static Sql anyAuthorisationFor(String act) {
+        return Sql.of("EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE ?)", Sql.containing(act));
+    }
+
     /** The runs of a batch that overlap first…last, ascending. */
     public List<Run> runs(Session session, String ref, int first, int last) {
         return RunTable.READ_MODEL.read(session, ref, List.of(new Run.Span(first, last))).stream()

@@ -2,13 +2,13 @@ package com.jitrace.app.consumer.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -110,16 +110,7 @@ class ReportLimitsTest {
     }
 
     private ProblemReport.Subject subject(int item) {
-        return new ProblemReport.Subject(
-                "",
-                databases
-                        .of(
-                                brand.id(),
-                                session ->
-                                        APPLICATION.the(CodeLookup.class).codes(session, brand.id(), ref, item, item))
-                        .getFirst()
-                        .value(),
-                "OPEN");
+        return new ProblemReport.Subject("", TestCodes.of(ref).code(item).value(), "OPEN");
     }
 
     private static List<byte[]> photo() throws IOException {

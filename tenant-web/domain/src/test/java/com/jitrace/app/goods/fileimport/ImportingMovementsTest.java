@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.custody.KnownItems;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.PackGoods;
@@ -22,11 +21,11 @@ import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
@@ -155,9 +154,7 @@ class ImportingMovementsTest {
         TestChannel wine = TestChannel.of("Scattered wine");
         OrganisationId brand = wine.brand().id();
         String ref = wine.brand().codes(wine.product(), 8_400);
-        List<Code> codes = APPLICATION
-                .the(Databases.class)
-                .of(brand, session -> APPLICATION.the(CodeLookup.class).codes(session, brand, ref, 0, 8_399));
+        List<Code> codes = TestCodes.first(ref, 8_400);
         ResolvedSelection some = APPLICATION
                 .the(SelectionResolver.class)
                 .asItems(

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
@@ -11,6 +11,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.rules.Ratio;
 import com.jitrace.rules.TestSize;
@@ -54,13 +55,13 @@ class LongListsIT {
                 Role.BRAND_ADMIN,
                 () -> movements.record(new ReleaseRange(new Selection.Range(ref, 0, rows - 1), Optional.empty())));
         application.settle();
-        CodeLookup codeLookup = application.the(CodeLookup.class);
+        RevealingCodes.RevealedCodes codes = TestCodes.of(ref);
         long now = application.clock().millis();
         List<Step> steps = IntStream.range(0, rows)
                 .mapToObj(row -> new Step(
                         row,
                         new Action.Sell(),
-                        Selection.Found.of(codeLookup.locate(ref, row).orElseThrow()),
+                        Selection.Found.of(codes.item(row)),
                         Optional.of(new PlaceInput("DE-BY", "Town " + row % 50)),
                         Optional.of(now - 1_000L * row),
                         Map.of()))

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -107,7 +108,11 @@ public class PreviewServlet extends HttpServlet {
         return ordering.all(0).stream()
                 .filter(batch -> batch.productId().equals(product.id()))
                 .map(CodeBatch::ref)
-                .flatMap(ref -> codeLookup.locateFirst(ref).stream())
+                .flatMap(ref -> codeLookup.findBatch(ref).stream())
+                .map(batch -> batch.item(
+                        Code.withCheck(
+                                batch.ref() + Samples.CODE.substring(batch.ref().length(), Samples.CODE.length() - 1)),
+                        0))
                 .findFirst();
     }
 

@@ -55,7 +55,7 @@ public final class PageAccess {
             Map.entry("/console/routes.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/route.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/lots.xhtml", BRAND),
-            Map.entry("/console/pack.xhtml", BRAND),
+            Map.entry("/console/pack.xhtml", GOODS),
             Map.entry("/console/tags.xhtml", BRAND),
             Map.entry("/console/sites.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/sell.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.CLERK)),

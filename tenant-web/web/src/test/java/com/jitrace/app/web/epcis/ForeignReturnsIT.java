@@ -1,14 +1,10 @@
 package com.jitrace.app.web.epcis;
 
-import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static com.jitrace.app.web.testing.TestPartner.REGION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeBatch;
-import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -116,15 +112,7 @@ class ForeignReturnsIT {
     }
 
     private String hiddenCode(int item) {
-        OrganisationId brand = BRAND.organisation.id();
-        return APPLICATION
-                .the(Databases.class)
-                .of(
-                        brand,
-                        session -> APPLICATION
-                                .the(CodeLookup.class)
-                                .derive(session, brand, session.find(CodeBatch.class, bags.ref()))
-                                .inner(new Code(bags.code(item))));
+        return TestCodes.of(bags.ref()).hidden(new Code(bags.code(item))).reveal();
     }
 
     private List<JsonObject> alerts() {

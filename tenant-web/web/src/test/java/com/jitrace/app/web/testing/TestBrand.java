@@ -3,10 +3,9 @@ package com.jitrace.app.web.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import jakarta.json.JsonObject;
 import java.time.Duration;
@@ -77,12 +76,7 @@ public final class TestBrand {
     public Batch issued(String product, int count) {
         String ref = organisation.codes(product, count);
         APPLICATION.settleAndPublish();
-        List<Code> codes = APPLICATION
-                .the(Databases.class)
-                .of(
-                        organisation.id(),
-                        session ->
-                                APPLICATION.the(CodeLookup.class).codes(session, organisation.id(), ref, 0, count - 1));
+        List<Code> codes = TestCodes.first(ref, count);
         String gtin = admin.read("batches/" + ref).getString("gtin");
         return new Batch(ref, product, gtin, codes.stream().map(Code::value).toList());
     }

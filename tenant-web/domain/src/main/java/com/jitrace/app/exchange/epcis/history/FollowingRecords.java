@@ -6,6 +6,10 @@ import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -17,7 +21,9 @@ import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -45,6 +51,7 @@ public class FollowingRecords implements EpcisTask {
     private final CodeLookup codeLookup;
     private final Outbox outbox;
     private final WorkRunner runner;
+    private final RevealingCodes revealing;
 
     @Inject
     FollowingRecords(
@@ -52,7 +59,9 @@ public class FollowingRecords implements EpcisTask {
             Organisations organisations,
             CodeLookup codeLookup,
             Outbox outbox,
-            WorkRunner runner) {
+            WorkRunner runner,
+            RevealingCodes revealing) {
+        this.revealing = revealing;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
@@ -98,8 +107,9 @@ public class FollowingRecords implements EpcisTask {
         Set<String> own =
                 organisations.parties(organisation).stream().map(Party::id).collect(Collectors.toSet());
         Portion portion = unitOfWork.inDatabaseOf(organisation, session -> read(session, own, after));
+        Map<String, RevealedCodes> revealed = reveal(organisation, portion);
         List<EventStore.NewEvent> events = portion.entries().stream()
-                .map(entry -> new EventStore.NewEvent(entry.event(codeLookup), entry.head.leaf()))
+                .map(entry -> new EventStore.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
                 .toList();
         long reached = unitOfWork.inDatabaseOf(organisation, session -> {
             long stored =
@@ -112,6 +122,17 @@ public class FollowingRecords implements EpcisTask {
             return portion.last();
         });
         return leaves.size() < ENTRIES_AT_ONCE_MAX && reached >= leaves.getLast();
+    }
+
+    private Map<String, RevealedCodes> reveal(OrganisationId reader, Portion portion) {
+        Map<String, RevealedCodes> revealed = new HashMap<>();
+        portion.entries().stream()
+                .flatMap(RecordedEntry::serials)
+                .collect(Collectors.groupingBy(Selection.Range::ref, Collectors.summingLong(RecordedEntry::count)))
+                .forEach((ref, count) -> revealing
+                        .open(reader, CodePurpose.EVENTS, ref, count)
+                        .ifPresent(codes -> revealed.put(ref, codes)));
+        return revealed;
     }
 
     private static List<Long> leaves(Session session, long after) {

@@ -6,7 +6,8 @@ import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.format.Namespaces;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
 import jakarta.json.JsonObject;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the read model knows of one entry, and the event that tells it. */
 final class RecordedEntry {
@@ -81,12 +83,23 @@ final class RecordedEntry {
         return showsSerials && count <= LISTED_ITEMS_MAX ? (int) count : 0;
     }
 
-    private static long count(Selection.Range range) {
+    static long count(Selection.Range range) {
         return range.last() - range.first() + 1L;
     }
 
-    /** Call it once, outside transactions. */
-    KeptEvent event(CodeLookup codeLookup) {
+    /** The items whose codes it would show. */
+    Stream<Selection.Range> serials() {
+        return Stream.concat(
+                listedItems() > 0 ? items.stream() : Stream.empty(), parentItem.filter(item -> showsSerials).stream());
+    }
+
+    /**
+     * Call it once, outside transactions.
+     *
+     * @param revealed the batches whose codes the reader may have
+     */
+    KeptEvent event(CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
+        showsSerials &= serials().allMatch(range -> revealed.containsKey(range.ref()));
         Words words = Objects.requireNonNull(WORDS.get(head.act()));
         Instant at = Instant.ofEpochMilli(head.at());
         JsonObjectBuilder event = JsonFactory.object()
@@ -112,7 +125,7 @@ final class RecordedEntry {
         if (!head.region().isEmpty()) {
             event.add("readPoint", JsonFactory.object().add("id", EpcisEvent.REGION_URN + head.region()));
         }
-        addGoods(event, words.type().equals("ObjectEvent"), codeLookup);
+        addGoods(event, words.type().equals("ObjectEvent"), codeLookup, revealed);
         event.addAll(fields).add("jitrace:entry", head.leaf());
         if (!head.author().isEmpty()) {
             event.add("jitrace:author", EpcisEvent.PARTY_URN + head.author());
@@ -121,25 +134,26 @@ final class RecordedEntry {
         return KeptEvent.of(json.toString(), new EpcisEvent(json));
     }
 
-    private void addGoods(JsonObjectBuilder event, boolean objects, CodeLookup codeLookup) {
+    private void addGoods(
+            JsonObjectBuilder event, boolean objects, CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
         List<String> epcs = new ArrayList<>(units);
         boolean listed = listedItems() > 0;
         for (Selection.Range range : items) {
             if (listed) {
                 IntStream.rangeClosed(range.first(), range.last())
-                        .forEach(index -> epcs.add(epc(codeLookup, range.ref(), index)));
+                        .forEach(index -> epcs.add(epc(revealed, range.ref(), index)));
             } else {
                 event.add("jitrace:countedEntry", head.leaf());
                 quantities.merge(
                         codeLookup
-                                .locateFirst(range.ref())
+                                .findBatch(range.ref())
                                 .map(RecordedEntry::product)
                                 .orElse("urn:jitrace:batch:" + range.ref()),
                         count(range),
                         Long::sum);
             }
         }
-        parentItem.ifPresent(item -> event.add("parentID", epc(codeLookup, item.ref(), item.first())));
+        parentItem.ifPresent(item -> event.add("parentID", epc(revealed, item.ref(), item.first())));
         event.add(objects ? "epcList" : "childEPCs", JsonFactory.array(epcs));
         if (!quantities.isEmpty()) {
             event.add(
@@ -154,15 +168,15 @@ final class RecordedEntry {
         }
     }
 
-    private String epc(CodeLookup codeLookup, String ref, int index) {
-        return codeLookup
-                .locate(ref, index)
-                .filter(item -> showsSerials)
-                .map(item -> product(item) + "/21/" + item.code().value())
+    private String epc(Map<String, RevealedCodes> revealed, String ref, int index) {
+        return Optional.ofNullable(revealed.get(ref))
+                .filter(codes -> showsSerials)
+                .map(codes ->
+                        product(codes.batch()) + "/21/" + codes.code(index).value())
                 .orElse("urn:jitrace:item:" + ref + ":" + index);
     }
 
-    private static String product(IssuedItem item) {
-        return Epc.HOST + "/01/" + item.gtin().value();
+    private static String product(IssuedBatch batch) {
+        return Epc.HOST + "/01/" + batch.gtin().value();
     }
 }

@@ -3,6 +3,9 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.partner.Partners;
@@ -17,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Looks up the goods, places and partners that the events of a document name. */
@@ -29,6 +33,7 @@ class MappingContexts {
     private final CodeLookup codeLookup;
     private final UnitLabels labels;
     private final Partners partners;
+    private final RevealingCodes revealing;
 
     @Inject
     MappingContexts(
@@ -36,7 +41,9 @@ class MappingContexts {
             Organisations organisations,
             CodeLookup codeLookup,
             UnitLabels labels,
-            Partners partners) {
+            Partners partners,
+            RevealingCodes revealing) {
+        this.revealing = revealing;
         this.databases = databases;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
@@ -46,11 +53,12 @@ class MappingContexts {
 
     EventMapping.Context open(OrganisationId self, StepPlan plan, long now) {
         Map<Code, Optional<IssuedItem>> items = new HashMap<>();
+        Map<String, Optional<RevealedCodes>> opened = new HashMap<>();
         Map<String, Boolean> routes = new HashMap<>();
         return new EventMapping.Context(
                 plan,
                 new TradeDirectory(databases, organisations, self),
-                new DocumentUnits(unit -> contents(self, unit, plan)),
+                new DocumentUnits(unit -> contents(self, unit, plan, opened)),
                 code -> items.computeIfAbsent(
                         code, unknown -> codeLookup.locate(unknown).filter(item -> worksFor(self, item))),
                 (brand, to) -> routes.computeIfAbsent(
@@ -64,7 +72,8 @@ class MappingContexts {
         return organisations.findParty(self, item.brand()).isPresent();
     }
 
-    private DocumentUnits.Contents contents(OrganisationId self, String name, StepPlan plan) {
+    private DocumentUnits.Contents contents(
+            OrganisationId self, String name, StepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
         DocumentUnits.Contents contents = DocumentUnits.Contents.none();
         databases
                 .read(self, session -> labels.unit(session, name).map(id -> stored(session, id)))
@@ -74,14 +83,13 @@ class MappingContexts {
                             .sum());
                     contents.units().addAll(unit.units());
                     for (Pieces.Stretch some : unit.items()) {
-                        for (int index = some.span().first();
-                                index <= some.span().last();
-                                index++) {
-                            codeLookup
-                                    .locate(some.ref(), index)
-                                    .filter(item -> worksFor(self, item))
-                                    .ifPresent(contents.items()::add);
-                        }
+                        opened.computeIfAbsent(
+                                        some.ref(),
+                                        ref -> revealing.open(self, CodePurpose.UNIT_CONTENTS, ref, some.count()))
+                                .ifPresent(codes -> IntStream.rangeClosed(
+                                                some.span().first(), some.span().last())
+                                        .mapToObj(codes::item)
+                                        .forEach(contents.items()::add));
                     }
                 });
         return contents;

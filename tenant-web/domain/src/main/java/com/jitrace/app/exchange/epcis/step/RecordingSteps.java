@@ -82,7 +82,7 @@ public class RecordingSteps {
     }
 
     private boolean isAllowed(EventStep step) {
-        return MovementRoles.allow(unitOfWork.user(), step.kind());
+        return MovementRoles.allow(unitOfWork, step.kind());
     }
 
     private static EventFault notAllowed(EventStep step) {

@@ -41,7 +41,7 @@ class UnitDescriptions {
     LogisticUnit describe(String number, Pieces pieces) {
         List<Pieces.Stretch> stretches = pieces.stretches();
         OrganisationId brand =
-                codeLookup.locateFirst(stretches.getFirst().ref()).orElseThrow().brand();
+                codeLookup.findBatch(stretches.getFirst().ref()).orElseThrow().brand();
         return new LogisticUnit(
                 number, databases.read(brand, session -> contents(session, stretches)), names(stretches));
     }

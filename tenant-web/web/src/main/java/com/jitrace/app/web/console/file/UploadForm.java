@@ -5,9 +5,9 @@ import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
-import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
@@ -38,14 +38,14 @@ public class UploadForm {
 
     private final ImportingFiles importing;
     private final PlaceField placeField;
-    private final CurrentUser user;
+    private final UnitOfWork unitOfWork;
     private final Shell shell;
 
     @Inject
-    UploadForm(ImportingFiles importing, PlaceField placeField, CurrentUser user, Shell shell) {
+    UploadForm(ImportingFiles importing, PlaceField placeField, UnitOfWork unitOfWork, Shell shell) {
         this.importing = importing;
         this.placeField = placeField;
-        this.user = user;
+        this.unitOfWork = unitOfWork;
         this.shell = shell;
     }
 
@@ -97,7 +97,7 @@ public class UploadForm {
     }
 
     public List<SelectItem> acts() {
-        return MovementImporter.actsOf(user.required()).stream()
+        return MovementImporter.actsOf(unitOfWork).stream()
                 .map(one -> new SelectItem(one, shell.say(actKey(one))))
                 .toList();
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.form;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.selection.Selection;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.Locale;
@@ -22,8 +22,8 @@ public final class RangeForm {
         this(ref -> CDI.current()
                 .select(CodeLookup.class)
                 .get()
-                .locateFirst(ref)
-                .map(IssuedItem::batchCount)
+                .findBatch(ref)
+                .map(IssuedBatch::batchCount)
                 .orElse(0));
     }
 

@@ -94,7 +94,7 @@ public class DryRunsResource {
     @POST
     @Path("packing-files")
     @Consumes({"text/csv", Requests.WORKBOOK})
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLineFile", summary = "Try a line's file")

@@ -208,7 +208,6 @@ public class PrintOrdersResource {
     @POST
     @Path("{id}/releases")
     @Consumes("application/json")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "releasePrinted", summary = "Release the items with good labels")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")

@@ -81,7 +81,7 @@ public class MovementsResource {
 
     @POST
     @Path("releases")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "releaseGoods", summary = "Release goods for sale")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")

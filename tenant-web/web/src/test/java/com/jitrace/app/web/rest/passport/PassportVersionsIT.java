@@ -5,10 +5,10 @@ import static com.jitrace.app.web.rest.passport.TestBatteries.page;
 import static com.jitrace.app.web.testing.ApiClient.VISITOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.passport.reading.ReadingPassports;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -219,10 +219,7 @@ class PassportVersionsIT {
     private static Optional<String> pageOf(Batch some, int index) {
         return APPLICATION
                 .the(ReadingPassports.class)
-                .pageOf(APPLICATION
-                        .the(CodeLookup.class)
-                        .locate(some.ref(), index)
-                        .orElseThrow());
+                .pageOf(TestCodes.of(some.ref()).item(index));
     }
 
     @Test

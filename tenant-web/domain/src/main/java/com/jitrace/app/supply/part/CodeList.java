@@ -1,7 +1,16 @@
-package com.jitrace.app.goods.code;
+package com.jitrace.app.supply.part;
 
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CodeDownload;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.LabelAddresses;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,19 +21,19 @@ import org.hibernate.Session;
 
 /** Writes the codes of a batch as CSV for a user to whom the brand allows it; each list is entered in the brand's downloads. */
 @ApplicationScoped
-public class CodeList {
+class CodeList {
     /** Most codes in one list, because it is built in memory. */
-    public static final int CODES_MAX = 100_000;
+    static final int CODES_MAX = 100_000;
 
     private static final String HEADER = "item,gtin,code,digital_link\r\n";
 
-    private final CodeLookup codeLookup;
+    private final RevealingCodes revealing;
     private final LabelAddresses addresses;
     private final Clock clock;
 
     @Inject
-    CodeList(CodeLookup codeLookup, LabelAddresses addresses, Clock clock) {
-        this.codeLookup = codeLookup;
+    CodeList(RevealingCodes revealing, LabelAddresses addresses, Clock clock) {
+        this.revealing = revealing;
         this.addresses = addresses;
         this.clock = clock;
     }
@@ -35,15 +44,21 @@ public class CodeList {
      *
      * @param who the user who gets the list; the entry names the organisation if it is another one
      */
-    public Optional<String> write(Session session, OrganisationId brand, String ref, SignedIn who, BaseUrl baseUrl) {
+    Optional<String> write(Session session, Party supplier, String ref, SignedIn who, BaseUrl baseUrl) {
         CodeBatch batch = session.find(CodeBatch.class, ref);
         if (batch == null || batch.count() > CODES_MAX) {
             return Optional.empty();
         }
-        BatchCodes codes = codeLookup.derive(session, brand, batch);
-        String gtin = codes.gtin().value();
+        return revealing
+                .openForPartner(session, supplier, who.organisationName(), CodePurpose.DRAWN_LIST, ref, batch.count())
+                .map(codes -> write(session, codes, who, baseUrl));
+    }
+
+    private String write(Session session, RevealedCodes codes, SignedIn who, BaseUrl baseUrl) {
+        IssuedBatch batch = codes.batch();
+        String gtin = batch.gtin().value();
         StringBuilder out = new StringBuilder(HEADER);
-        for (int item = 0; item < batch.count(); item++) {
+        for (int item = 0; item < batch.batchCount(); item++) {
             String code = codes.code(item).value();
             out.append(item)
                     .append(',')
@@ -56,12 +71,12 @@ public class CodeList {
         }
         String list = out.toString();
         String sha256 = Hash.over(list.getBytes(StandardCharsets.US_ASCII)).hex();
-        session.persist(new CodeDownload(ref, who, batch.count(), sha256, clock.millis()));
-        return Optional.of(list);
+        session.persist(new CodeDownload(batch.ref(), who, batch.batchCount(), sha256, clock.millis()));
+        return list;
     }
 
     /** The address for {@link #write}; call it before the transaction. */
-    public BaseUrl address(OrganisationId brand) {
+    BaseUrl address(OrganisationId brand) {
         return addresses.of(brand);
     }
 }

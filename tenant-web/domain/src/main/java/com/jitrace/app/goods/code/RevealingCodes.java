@@ -1,0 +1,256 @@
+package com.jitrace.app.goods.code;
+
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Term;
+import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/**
+ * The only way from item numbers, which the chain shows to everyone, to codes, which are secret. It checks reader and purpose, and writes bulk
+ * reads into the brand's security log. Which items of a batch a purpose covers is decided by its callers, which {@code CodeAccessTest} lists.
+ */
+@ApplicationScoped
+public class RevealingCodes {
+
+    /** A brand's own reads of a batch are logged from this number in a day, a partner's from the first; both again at each tenfold. */
+    static final int BULK_CODES_MIN = 100;
+
+    private static final Duration COUNTS_KEPT = Duration.ofDays(2);
+    private static final Set<String> HANDLING_ACTS = Set.of("receive", "commission", "release");
+
+    /** Why codes are needed. Only the last three are open to partners. */
+    public enum CodePurpose {
+        /** A file that two persons have approved: a list, labels, or the export of everything. */
+        APPROVED_FILE,
+        /** An approved set-up file for NFC tags. */
+        TAG_FILE,
+        /** The keys for checking a tap; nothing is shown. */
+        TAP_CHECK,
+        /** The parts that a gate expects, for a device without a network. */
+        GATE_SNAPSHOT,
+        /** Hashes for the tills' list; no code is shown. */
+        RECALL_FILTER,
+        /** An item that a stored row names: of a case, dispute, passport, quarantine or owner's link. */
+        SINGLE_ITEM,
+        /** The reader's own records as EPCIS events. */
+        EVENTS,
+        /** A batch that a supplier has drawn. */
+        DRAWN_LIST,
+        /** The contents of a unit that an EPCIS event names; no code is shown. */
+        UNIT_CONTENTS;
+
+        private boolean isLogged() {
+            return switch (this) {
+                case APPROVED_FILE, TAG_FILE, GATE_SNAPSHOT, EVENTS, DRAWN_LIST -> true;
+                case TAP_CHECK, RECALL_FILTER, SINGLE_ITEM, UNIT_CONTENTS -> false;
+            };
+        }
+    }
+
+    /** The codes of one batch, opened for one purpose. Items are counted from 0. */
+    public static final class RevealedCodes {
+        private final KnownBatches.Batch batch;
+        private final CodePurpose purpose;
+
+        private RevealedCodes(KnownBatches.Batch batch, CodePurpose purpose) {
+            this.batch = batch;
+            this.purpose = purpose;
+        }
+
+        public IssuedBatch batch() {
+            return batch.facts();
+        }
+
+        public Code code(int index) {
+            return batch.withCodes(codes -> codes.code(index));
+        }
+
+        public List<Code> codes(IntStream indexes) {
+            return batch.withCodes(codes -> indexes.mapToObj(codes::code).toList());
+        }
+
+        public IssuedItem item(int index) {
+            return batch().item(code(index), index);
+        }
+
+        public SecretText hidden(Code code) {
+            require(purpose == CodePurpose.APPROVED_FILE);
+            return new SecretText(batch.withCodes(codes -> codes.inner(code)));
+        }
+
+        /** The 32 bytes from which the keys of the batch's NFC tags come. */
+        public byte[] tagSecret() {
+            require(purpose == CodePurpose.TAG_FILE || purpose == CodePurpose.TAP_CHECK);
+            return batch.tagSecret();
+        }
+
+        /** With hidden codes and salts, for one thread. */
+        BatchCodes everything() {
+            require(purpose == CodePurpose.APPROVED_FILE);
+            return batch.newCodes();
+        }
+
+        private void require(boolean covered) {
+            if (!covered) {
+                throw new IllegalStateException(purpose + " does not cover this secret");
+            }
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final KnownBatches batches;
+    private final BatchOwners owners;
+    private final Organisations organisations;
+    private final ReadModel model;
+    private final SecurityLog log;
+
+    @Inject
+    RevealingCodes(
+            UnitOfWork unitOfWork,
+            KnownBatches batches,
+            BatchOwners owners,
+            Organisations organisations,
+            ReadModel model,
+            SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.batches = batches;
+        this.owners = owners;
+        this.organisations = organisations;
+        this.model = model;
+        this.log = log;
+    }
+
+    /** Empty when the chain has no such batch of a brand on this platform. */
+    public Optional<IssuedBatch> findBatch(String ref) {
+        return batch(ref).map(KnownBatches.Batch::facts);
+    }
+
+    private Optional<KnownBatches.Batch> batch(String ref) {
+        return owners.owner(ref).flatMap(brand -> batches.of(brand, ref));
+    }
+
+    /**
+     * Empty for an unknown batch and a missing right alike. Call it outside transactions.
+     *
+     * @param count how many codes the reader gets
+     */
+    public Optional<RevealedCodes> open(OrganisationId reader, CodePurpose purpose, String ref, long count) {
+        return batch(ref).flatMap(batch -> {
+            OrganisationId brand = batch.facts().brand();
+            if (!brand.equals(reader)) {
+                String name = organisations.find(reader).orElseThrow().name();
+                return organisations
+                        .findParty(reader, brand)
+                        .flatMap(party -> unitOfWork.inDatabaseOf(
+                                brand, session -> openForPartner(session, party, name, purpose, ref, count)));
+            }
+            return Optional.of(
+                    purpose.isLogged()
+                            ? unitOfWork.inDatabaseOf(brand, session -> openOwn(session, brand, purpose, ref, count))
+                            : new RevealedCodes(batch, purpose));
+        });
+    }
+
+    /** One of the brand's own items, for {@link CodePurpose#SINGLE_ITEM}. */
+    public Optional<IssuedItem> item(OrganisationId brand, String ref, int index) {
+        return open(brand, CodePurpose.SINGLE_ITEM, ref, 1)
+                .filter(codes -> index >= 0 && index < codes.batch().batchCount())
+                .map(codes -> codes.item(index));
+    }
+
+    /** A batch of the reader's own, in a transaction on its database; throws for any other. */
+    public RevealedCodes openOwn(Session session, OrganisationId brand, CodePurpose purpose, String ref, long count) {
+        KnownBatches.Batch batch = batches.of(session, brand, ref)
+                .orElseThrow(() -> new IllegalArgumentException(brand + " has not issued the batch " + ref));
+        if (purpose.isLogged()) {
+            countRead(session, "", purpose, ref, count)
+                    .filter(total -> total >= BULK_CODES_MIN)
+                    .ifPresent(total -> log.recordOfInstallation(
+                            session, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
+        }
+        return new RevealedCodes(batch, purpose);
+    }
+
+    /** The same as {@link #open} for a partner with this name, in a transaction on its brand's database. */
+    public Optional<RevealedCodes> openForPartner(
+            Session session, Party partner, String name, CodePurpose purpose, String ref, long count) {
+        Optional<KnownBatches.Batch> allowed = batches.of(session, partner.tenant(), ref)
+                .filter(batch -> allows(session, partner.id(), purpose, batch.facts()));
+        if (allowed.isPresent() && purpose.isLogged()) {
+            countRead(session, partner.id(), purpose, ref, count)
+                    .ifPresent(total -> log.recordOfPartner(
+                            session, name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
+        }
+        return allowed.map(batch -> new RevealedCodes(batch, purpose));
+    }
+
+    private boolean allows(Session session, String party, CodePurpose purpose, IssuedBatch batch) {
+        return switch (purpose) {
+            case EVENTS ->
+                new PartnerRows(session).codeReaders().contains(party)
+                        && isAuthorised(session, party, HANDLING_ACTS, batch);
+            case DRAWN_LIST -> isAuthorised(session, party, Set.of("commission"), batch);
+            case UNIT_CONTENTS -> true;
+            case APPROVED_FILE, TAG_FILE, TAP_CHECK, GATE_SNAPSHOT, RECALL_FILTER, SINGLE_ITEM -> false;
+        };
+    }
+
+    private boolean isAuthorised(Session session, String party, Set<String> anyOfActs, IssuedBatch batch) {
+        return model.authorisationsOf(session, party).stream()
+                .filter(auth -> auth.covers(batch.productId()))
+                .anyMatch(auth -> anyOfActs.stream().anyMatch(act -> auth.allows(act, unitOfWork.now())));
+    }
+
+    /** Returns the day's total if this read is the first, or has given it another digit. */
+    private Optional<Long> countRead(Session session, String reader, CodePurpose purpose, String ref, long count) {
+        long day = Instant.ofEpochMilli(unitOfWork.now())
+                .truncatedTo(ChronoUnit.DAYS)
+                .toEpochMilli();
+        Sql.of(
+                        "INSERT INTO code_read (day_start, reader, purpose, ref, codes) VALUES (?) ON DUPLICATE KEY UPDATE codes = codes + ?",
+                        List.of(day, reader, purpose.name(), ref, count),
+                        count)
+                .execute(session);
+        long total = Sql.of(
+                        "SELECT codes FROM code_read WHERE day_start = ? AND reader = ? AND purpose = ? AND ref = ?",
+                        day,
+                        reader,
+                        purpose.name(),
+                        ref)
+                .number(session);
+        return total == count
+                        || Long.toString(total).length()
+                                > Long.toString(total - count).length()
+                ? Optional.of(total)
+                : Optional.empty();
+    }
+
+    private static String subject(CodePurpose purpose, String ref, long total) {
+        return total + " × " + ref + " (" + purpose + ")";
+    }
+
+    @Produces
+    static Term term() {
+        return new Term(
+                "code_read", List.of("day_start", "reader", "purpose", "ref"), "day_start", "TRUE", COUNTS_KEPT);
+    }
+}

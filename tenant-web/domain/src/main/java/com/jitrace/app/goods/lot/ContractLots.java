@@ -1,0 +1,76 @@
+package com.jitrace.app.goods.lot;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.PreSubmitDelivery;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Opens the lots that a contract manufacturer names. Only the brand can put a lot on the chain, so the release waits until it has. */
+@ApplicationScoped
+public class ContractLots implements PreSubmitDelivery {
+    private static final int PENDING_ROWS_MAX = 5_000;
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Lots lots;
+    private final Outbox outbox;
+
+    @Inject
+    ContractLots(UnitOfWork unitOfWork, Organisations organisations, Lots lots, Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.lots = lots;
+        this.outbox = outbox;
+    }
+
+    /** Returns the lot's id; repeatable. The caller has checked that the user may release this product. Call it outside transactions. */
+    public String open(OrganisationId brand, String product, String label, LotDays days) {
+        String party = organisations.brandParty(brand);
+        return unitOfWork.inDatabaseOf(brand, session -> {
+            Lots.Named lot = lots.named(session, product, label);
+            lots.addDays(session, lot.id(), days);
+            lot.opening()
+                    .ifPresent(
+                            opening -> outbox.add(session, brand, party, "lot", unitOfWork.user(), List.of(opening)));
+            return lot.id();
+        });
+    }
+
+    @Override
+    public boolean concerns(Statement statement) {
+        return statement instanceof Release release
+                && release.lot().isPresent()
+                && release.details().auth().isPresent();
+    }
+
+    @Override
+    public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
+        Set<String> named = statements.stream()
+                .filter(this::concerns)
+                .flatMap(release -> ((Release) release).lot().stream())
+                .collect(Collectors.toSet());
+        if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, session -> isAnyPending(session, named))) {
+            throw new PreSubmitDelivery.TooEarly();
+        }
+    }
+
+    private boolean isAnyPending(Session brand, Set<String> named) {
+        return named.stream().anyMatch(id -> new Genealogy(brand).lot(id).isEmpty())
+                && outbox.allOnTheirWay(brand, List.of(), PENDING_ROWS_MAX)
+                        .map(rows -> rows.stream()
+                                .flatMap(row -> row.statements().stream())
+                                .anyMatch(one -> one instanceof Lot lot && named.contains(lot.lot())))
+                        .orElse(true);
+    }
+}

@@ -1,0 +1,110 @@
+package com.jitrace.app.goods.printing;
+
+import com.jitrace.app.goods.movement.FreshReads;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * A contract manufacturer releases only labels that it has: those that it scans, and by numbers those of its print orders. Only the brand's record
+ * knows whether they are still unused.
+ */
+@ApplicationScoped
+class ContractReleaseRule implements MovementRule {
+
+    private final FreshReads reads;
+    private final CodeStates states;
+
+    @Inject
+    ContractReleaseRule(FreshReads reads, CodeStates states) {
+        this.reads = reads;
+        this.states = states;
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.CUSTODY;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.PLAIN && act == Act.RELEASE;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        return BlockedGoods.refusals(movement.shares().stream()
+                .filter(share -> !share.own())
+                .flatMap(share -> reads
+                        .confirmed(
+                                share.party().tenant(),
+                                session ->
+                                        blocked(session, share, movement.input().scanned()))
+                        .stream())
+                .toList());
+    }
+
+    private List<BlockedGoods> blocked(Session brand, BrandShare share, Pieces scanned) {
+        Pieces named = Pieces.ofItems(share.items());
+        Pieces unseen = Sql.of(
+                        "SELECT ref, items FROM print_order WHERE ref IN (?) AND printer = ? AND downloads > 0 AND withdrawn = 0",
+                        named.refs(),
+                        share.party().id())
+                .list(brand, row -> ItemRanges.parse(row.getString(1), row.getString(2)))
+                .stream()
+                .reduce(named.without(scanned), Pieces::without);
+        Pieces seen = named.without(unseen);
+        Pieces used = seen.without(having(brand, seen, ItemState.ISSUED));
+        Pieces cancelled = having(brand, used, ItemState.CANCELLED);
+        return Stream.of(
+                        blocked(unseen, BlockReason.NOT_PRINTED_HERE),
+                        blocked(cancelled, BlockReason.CANCELLED),
+                        blocked(used.without(cancelled), BlockReason.RELEASED))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private Pieces having(Session brand, Pieces items, String status) {
+        return Pieces.of(items.items().stream()
+                        .flatMap(batch -> {
+                            List<Run.Span> spans = Run.Span.of(batch);
+                            return states
+                                    .having(
+                                            brand,
+                                            batch.batch(),
+                                            new Run.Span(
+                                                    spans.getFirst().first(),
+                                                    spans.getLast().last()),
+                                            status)
+                                    .stretches()
+                                    .stream();
+                        })
+                        .toList())
+                .and(items);
+    }
+
+    private static List<BlockedGoods> blocked(Pieces items, BlockReason why) {
+        return items.stretches().stream()
+                .map(some -> BlockedGoods.of(
+                        why,
+                        NamedGoods.items(
+                                some.ref(), some.span().first(), some.span().last()),
+                        ""))
+                .toList();
+    }
+}

@@ -1,0 +1,75 @@
+package com.jitrace.app.goods.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The floor plan for codes: who can derive them, and who asks for which purpose. */
+class CodeAccessTest {
+    private static final Map<String, String> SOURCES = new TreeMap<>();
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        for (String root : List.of("src/main/java", "../web/src/main/java")) {
+            try (Stream<Path> files = Files.walk(Path.of(root))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    SOURCES.merge(
+                            file.getFileName().toString().replace(".java", ""), Files.readString(file), String::concat);
+                }
+            }
+        }
+    }
+
+    @Test
+    void noOtherClassCanTurnANumberIntoACode() {
+        assertThat(Modifier.isPublic(BatchCodes.class.getModifiers())).isFalse();
+        assertThat(naming("new BatchCodes(")).containsExactly("IssuingCodes", "KnownBatches");
+        assertThat(naming(".unwrapBatchKey(")).containsExactly("IssuingCodes", "KnownBatches");
+        assertThat(naming("KnownBatches")).containsExactly("CodeLookup", "KnownBatches", "RevealingCodes");
+        assertThat(SOURCES.get("CodeLookup")).doesNotContainPattern("\\.code\\(\\w|newCodes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CodePurpose.APPROVED_FILE, ExportedSite WritingCodeExport WritingPrintFiles",
+        "CodePurpose.TAG_FILE, WritingTagFile",
+        "CodePurpose.TAP_CHECK, TaggedItems",
+        "CodePurpose.GATE_SNAPSHOT, SnapshotContents",
+        "CodePurpose.RECALL_FILTER, RecalledCodes",
+        "CodePurpose.SINGLE_ITEM, ListingWaitingParts",
+        "CodePurpose.EVENTS, FollowingRecords",
+        "CodePurpose.DRAWN_LIST, CodeList",
+        "CodePurpose.UNIT_CONTENTS, MappingContexts"
+    })
+    void eachPurposeHasItsCallers(String purpose, String callers) {
+        assertThat(naming(purpose))
+                .filteredOn(name -> !name.equals("RevealingCodes"))
+                .containsExactly(callers.split(" "));
+    }
+
+    @Test
+    void allOtherCallersAskForSingleItems() {
+        assertThat(naming("RevealingCodes "))
+                .filteredOn(name -> !naming("CodePurpose.").contains(name))
+                .containsExactly("ItemProofs", "OwnableItems", "PassportSubjects");
+        assertThat(naming(".findStored(")).containsExactly("CertifyingOwners", "DecidingDisputes", "ShowingOwnership");
+    }
+
+    private static List<String> naming(String text) {
+        return SOURCES.entrySet().stream()
+                .filter(source -> source.getValue().contains(text))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,25 @@
+package com.jitrace.app.testing;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The codes of a batch, as its brand's labels show them. */
+public final class TestCodes {
+    private TestCodes() {}
+
+    /** Leaves no entry in the security log. */
+    public static RevealedCodes of(String ref) {
+        RevealingCodes revealing = TestApplication.running().the(RevealingCodes.class);
+        return revealing
+                .open(revealing.findBatch(ref).orElseThrow().brand(), CodePurpose.APPROVED_FILE, ref, 0)
+                .orElseThrow();
+    }
+
+    public static List<Code> first(String ref, int count) {
+        return of(ref).codes(IntStream.range(0, count));
+    }
+}
