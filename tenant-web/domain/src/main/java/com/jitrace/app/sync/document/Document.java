@@ -17,12 +17,6 @@ public class Document {
     @SuppressWarnings("NullAway.Init")
     protected Document() {}
 
-    Document(String hash, String content, long createdAt) {
-        this.hash = hash;
-        this.content = content;
-        this.createdAt = createdAt;
-    }
-
     public String hash() {
         return hash;
     }

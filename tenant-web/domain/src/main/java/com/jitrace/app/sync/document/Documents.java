@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.document;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,9 +23,13 @@ public class Documents {
     /** Stores a document and returns its SHA-256 for the chain; the same document twice is one row. */
     public String storeDocument(Session session, CanonicalJson document) {
         String hash = Hash.over(document.canonical()).hex();
-        if (session.find(Document.class, hash) == null) {
-            session.persist(new Document(hash, document.toString(), clock.millis()));
-        }
+        // no look first: a transaction beside this one may store the same document
+        Sql.of(
+                        "INSERT INTO document (hash, content, created_at) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE hash = hash",
+                        hash,
+                        document.toString(),
+                        clock.millis())
+                .execute(session);
         return hash;
     }
 

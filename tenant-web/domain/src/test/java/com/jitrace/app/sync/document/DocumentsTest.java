@@ -1,0 +1,42 @@
+package com.jitrace.app.sync.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+class DocumentsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    @Test
+    void aDocumentThatAnotherTransactionHasJustStoredIsNoConflict() {
+        OrganisationId brand = TestChannel.of("Twin wine").brand().id();
+        Databases databases = APPLICATION.the(Databases.class);
+        Documents documents = APPLICATION.the(Documents.class);
+        CanonicalJson document = CanonicalJson.EMPTY.with("name", "Stored twice at once");
+
+        String hash = databases.of(brand, session -> {
+            // this read fixes what the transaction sees
+            assertThat(documents.document(
+                            session, Hash.over(document.canonical()).hex()))
+                    .isEmpty();
+            CompletableFuture.supplyAsync(
+                            () -> databases.of(brand, other -> documents.storeDocument(other, document)),
+                            work -> Thread.ofPlatform().start(work))
+                    .join();
+            return documents.storeDocument(session, document);
+        });
+
+        Optional<CanonicalJson> stored = databases.of(brand, session -> documents.document(session, hash));
+        assertThat(stored).contains(document);
+    }
+}
