@@ -5,6 +5,7 @@ import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,7 @@ final class Grid {
     private static final Set<String> TOTALS =
             Set.of("total", "totals", "grandtotal", "sum", "summe", "gesamt", "gesamtergebnis", "totale", "合计", "总计");
 
+    private static final Pattern SCIENTIFIC = Pattern.compile("([1-9])[.,]([0-9]{7,17})[eE]\\+([0-9]{1,2})");
     private static final Pattern TERMINAL_COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
     private final TableKind kind;
@@ -85,7 +87,18 @@ final class Grid {
             to--;
         }
         boolean guarded = cell.startsWith("=\"", from) && cell.indexOf('"', from + 2) == to - 1;
-        return guarded ? tidy(cell.substring(from + 2, to - 1)) : cell.substring(from, to);
+        return guarded ? tidy(cell.substring(from + 2, to - 1)) : inDigits(cell.substring(from, to));
+    }
+
+    /** A long number in scientific notation is written out, unless it has lost a digit. */
+    private static String inDigits(String cell) {
+        if (cell.indexOf('+') < 0) {
+            return cell;
+        }
+        Matcher number = SCIENTIFIC.matcher(cell);
+        return number.matches() && number.group(2).length() == Integer.parseInt(number.group(3))
+                ? number.group(1) + number.group(2)
+                : cell;
     }
 
     private static boolean isBlank(char c) {

@@ -121,6 +121,18 @@ class TableKindTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3.95060005351237302E+17,395060005351237302",
+        "4.006381000017E+12,4006381000017",
+        "3.95060005351237E+17,3.95060005351237E+17"
+    })
+    void scientificNotationIsWrittenOutOnlyIfNoDigitIsLost(String cell, String read) throws UnreadableTable {
+        assertThat(KIND.read(("code,name\nK1," + cell).getBytes(StandardCharsets.UTF_8))
+                        .cells(1))
+                .containsExactly(read);
+    }
+
     @Test
     void aZipFileWithoutSheetsHasAnotherFormat() {
         assertThatThrownBy(() -> KIND.read(SomeWorkbooks.of(Map.of("content.xml", "<document-content/>"))))

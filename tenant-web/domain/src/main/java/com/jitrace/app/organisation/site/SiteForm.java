@@ -37,8 +37,7 @@ public record SiteForm(
         city = oneLine(city);
         region = region.strip();
         // as a number in a spreadsheet; one that has lost digits stays too short
-        gln = Spelling.plain(gln)
-                .replaceAll("[.,]0{1,2}$|(?<=[0-9]{12})E\\+12$|[' ]|[.,](?=[0-9]{12}|[0-9]{3}\\b)", "");
+        gln = Spelling.plain(gln).replaceAll("[.,]0{1,2}$|[' ]|[.,](?=[0-9]{3}\\b)", "");
         link = link.strip();
         partner = partner.strip();
     }

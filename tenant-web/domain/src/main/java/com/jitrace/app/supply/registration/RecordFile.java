@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -42,6 +43,13 @@ record RecordFile(Table table) {
     /** A characteristic of the same name goes first. */
     private static final Map<String, Header> BY_DICTIONARY =
             Map.of("lot", Header.LOT, "serial", Header.SERIAL, "certificate", Header.CERTIFICATE);
+
+    private static final Predicate<String> CHANGES_MEANING = Header.STATUS
+            .or(Header.REJECTED)
+            .or(Header.SERIAL)
+            .or(Header.LOT)
+            .or(Header.EXPIRES)
+            .or(Header.CERTIFICATE);
 
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?\\S)\\s*\\[(.+)]");
     private static final TableKind KIND = new TableKind(
@@ -129,8 +137,10 @@ record RecordFile(Table table) {
         return renamed;
     }
 
-    /** Each header is a field too, because the check of a record decides what it means. */
-    List<FileField> fields(List<Characteristic> characteristics) {
+    /** Each header that may matter is a field too, because the check of a record decides what it means. */
+    List<FileField> fields(Optional<Specification> specification) {
+        List<Characteristic> characteristics =
+                specification.map(Specification::characteristics).orElse(List.of());
         Map<String, Translated> labels = new LinkedHashMap<>();
         Stream.of("code", "serial", "lot", "certificate")
                 .forEach(id -> labels.put(id, Translated.of("table.field." + id)));
@@ -139,10 +149,23 @@ record RecordFile(Table table) {
                 Translated.by(language -> withUnit(one.name(), Characteristic.asDrawn(one.unit())))));
         header().stream()
                 .filter(name -> !name.isEmpty())
+                .filter(specification.map(this::mayMatter).orElse(name -> true))
                 .forEach(name -> labels.putIfAbsent(name, new Translated(name, name)));
         return labels.entrySet().stream()
                 .map(one -> FileField.of(one.getKey(), one.getValue(), List.of(one.getKey()::equals)))
                 .toList();
+    }
+
+    /** While a characteristic has no column, any unknown header may be its mistyped name. */
+    private Predicate<String> mayMatter(Specification specification) {
+        Predicate<String> specified = name -> TypedValues.isCharacteristic(specification, withoutUnit(name));
+        return header().stream().filter(specified).count()
+                        < specification.characteristics().size()
+                ? name -> true
+                : specified
+                        .or(WITH_UNIT.asMatchPredicate())
+                        .or(OF_CODE_LISTS::contains)
+                        .or(CHANGES_MEANING);
     }
 
     private static String withUnit(String name, String unit) {

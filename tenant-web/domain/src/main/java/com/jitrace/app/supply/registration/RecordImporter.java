@@ -106,8 +106,7 @@ public class RecordImporter implements Importer {
         RecordFile file = new RecordFile(table);
         return file.fields(firstItem(file)
                 .flatMap(this::assignment)
-                .map(one -> one.specification().specification().characteristics())
-                .orElse(List.of()));
+                .map(one -> one.specification().specification()));
     }
 
     /** It decides the file's part number. */

@@ -16,6 +16,7 @@ import com.jitrace.app.text.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,20 @@ class ImportingRecordsTest {
         assertThat(run.rowsToRecord()).isEqualTo(3);
         assertThat(run.notes())
                 .contains(Sentence.of("table.serial-used", 2, "SN-1"), Sentence.of("table.serial-twice", 4, "SN-2", 3));
+    }
+
+    @Test
+    void aColumnOfRemarksIsSkippedButOneThatMayMatterIsAskedAbout() {
+        TestWorks works = new TestWorks(1, "DE");
+        Function<String, FileCheck> withColumns = columns -> look(
+                works,
+                upload(works, ("code," + columns + "\n" + works.code(0) + ",2.5,3").getBytes(StandardCharsets.UTF_8)));
+
+        FileCheck remarks = withColumns.apply("thickness [mm],Remarks");
+        assertThat(remarks.faults()).isEmpty();
+        assertThat(remarks.notes()).contains(Sentence.of("table.unused", "Remarks"));
+        assertThat(List.of("thickness [mm],Status", "thickness [mm],width [mm]", "Remarks,thicknes"))
+                .allMatch(columns -> withColumns.apply(columns).isUnclear(2));
     }
 
     private static String upload(TestWorks works, byte[] file) {
