@@ -6,6 +6,7 @@ import static com.jitrace.pack.pharma.PharmaFields.HANDED_OVER;
 import static com.jitrace.pack.pharma.PharmaFields.HIGHEST;
 import static com.jitrace.pack.pharma.PharmaFields.LOG;
 import static com.jitrace.pack.pharma.PharmaFields.LOWEST;
+import static com.jitrace.pack.pharma.PharmaFields.REACTIVATE;
 import static com.jitrace.pack.pharma.PharmaFields.REASON;
 import static com.jitrace.pack.pharma.PharmaFields.RESULT;
 import static com.jitrace.pack.pharma.PharmaFields.STORAGE_MAX;
@@ -142,7 +143,20 @@ final class PharmaRules {
         if (earlier.values().is(REASON, "destruction")) {
             found.add(Finding.stop("pharma.for-destruction"));
         }
+        // Article 13(1)(c) and (d). A return stays possible, because it is how recalled packs come back.
+        if (step.is(REACTIVATE) && isUnsaleable(item)) {
+            found.add(Finding.stop("pharma.unsaleable"));
+        }
         return found;
+    }
+
+    private static boolean isUnsaleable(ItemContext item) {
+        return item.flags().contains(ItemContext.Flag.RECALLED)
+                || item.flags().contains(ItemContext.Flag.STOLEN)
+                || item.lot()
+                        .flatMap(ItemContext.Lot::expires)
+                        .filter(item.today()::isAfter)
+                        .isPresent();
     }
 
     private static boolean isReversed(Values values, ProductAttribute low, ProductAttribute high) {

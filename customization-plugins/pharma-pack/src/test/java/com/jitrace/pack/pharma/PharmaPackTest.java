@@ -3,10 +3,14 @@ package com.jitrace.pack.pharma;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.IndustryPack;
+import com.jitrace.spi.ItemContext;
 import com.jitrace.testkit.FakePlatform;
 import com.jitrace.testkit.IndustryPackContract;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PharmaPackTest extends IndustryPackContract {
@@ -114,6 +118,21 @@ class PharmaPackTest extends IndustryPackContract {
                 .asString()
                 .contains("STOP", "destruction");
         assertThat(platform.reasons().getFirst()).startsWith("STOP");
+    }
+
+    @Test
+    void anExpiredRecalledOrStolenPackDoesNotComeBack() {
+        Stream.<UnaryOperator<FakePlatform>>of(
+                        pack -> pack.flag(ItemContext.Flag.RECALLED),
+                        pack -> pack.flag(ItemContext.Flag.STOLEN),
+                        pack -> pack.after(Duration.ofDays(3)))
+                .map(change -> change.apply(FakePlatform.withExample(new PharmaPack())
+                        .at(Instant.parse("2029-02-28T12:00:00Z"))
+                        .record("decommission", Map.of("reason", "locked"))))
+                .forEach(pack -> assertThat(pack.check("reactivate"))
+                        .singleElement()
+                        .asString()
+                        .contains("STOP", "expired, recalled"));
     }
 
     @Test
