@@ -33,6 +33,14 @@ public enum Header implements Predicate<String> {
             "strichcode|eannummer",
             "codea?barres?|codeean",
             "codigo(debarras|ean)"),
+    SKU(
+            "(variant)?sku|(item|article|material)(no|nr|number)",
+            "货号|物料(号|编码)",
+            "(artikel|material)(nr|nummer)",
+            "ugs|referencearticle",
+            "codigodearticulo"),
+    PICTURES(
+            "(image|picture|photo)s?(urls?|link)?", "图片(链接|地址)?", "bild(er|url)?|fotos?", "urldelimage", "imagen(es)?"),
     NAME("name", "名称", "bezeichnung", "nom", "nombre|nome"),
     PRODUCT_NAME(
             "productname",

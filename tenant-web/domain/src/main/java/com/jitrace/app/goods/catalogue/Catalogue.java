@@ -46,6 +46,20 @@ public class Catalogue {
         return Gtin.read(gtin).flatMap(read -> databases.of(brand, session -> Versions.product(session, read)));
     }
 
+    /** The product with this SKU; empty also if several have it. */
+    public Optional<Product> withSku(OrganisationId brand, String sku) {
+        List<Product> found = sku.isBlank()
+                ? List.of()
+                : databases.of(
+                        brand,
+                        session -> session.createQuery(
+                                        "from Product p where p.sku = :sku and p.withdrawn = false", Product.class)
+                                .setParameter("sku", sku)
+                                .setMaxResults(2)
+                                .list());
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
     public Optional<Product> find(OrganisationId brand, String id) {
         return databases.of(brand, session -> find(session, id));
     }

@@ -38,9 +38,10 @@ final class CatalogueFile {
             cell -> cell.length() > 11 && Gtin.read(cell).isPresent());
 
     /** @param sheet only what the row says */
-    record Row(int line, Gtin gtin, ProductData sheet) {}
+    record Row(int line, Gtin gtin, ProductData sheet, String sku, List<String> pictureAddresses) {}
 
     private final FileCheck check;
+    private final ShopColumns shopColumns;
     private final Map<String, Product> known;
     private final ProductFields.Checker packs;
     private final String prefixes;
@@ -49,19 +50,21 @@ final class CatalogueFile {
     /** @param known by GTIN */
     CatalogueFile(FileCheck check, Map<String, Product> known, ProductFields.Checker packs, String prefixes) {
         this.check = check;
+        this.shopColumns = new ShopColumns(check);
         this.known = known;
         this.packs = packs;
         this.prefixes = prefixes;
     }
 
     static Table table(byte[] bytes) throws UnreadableTable {
-        return ShopExport.asCatalogue(KIND.read(bytes));
+        return ShopExport.read(bytes, KIND);
     }
 
     /** Each header in the form of an attribute is a field too, so that a mistyped one is a fault. */
     static List<FileField> fields(Table table, List<FieldSet> offered) {
         Map<String, FileField> fields = new LinkedHashMap<>();
         FIELDS.forEach(field -> fields.put(field.id(), field));
+        ShopColumns.FIELDS.forEach(field -> fields.put(field.id(), field));
         offered.forEach(set -> set.fields().forEach(field -> fields.put(field.name(), field.asColumn())));
         table.header().stream()
                 .map(header -> header.toLowerCase(Locale.ROOT))
@@ -98,13 +101,19 @@ final class CatalogueFile {
         }
         Map<String, String> attributes = row.values();
         FIELDS.forEach(field -> attributes.remove(field.id()));
+        ShopColumns.FIELDS.forEach(field -> attributes.remove(field.id()));
         attributes.replaceAll(packs::canonical);
         packs.problemsOver(product.map(one -> one.sheet().attributes()).orElse(Map.of()), attributes)
                 .forEach(fault -> check.fault(fault.inLine(row.line()).withValue(row.text(fault.field()))));
         if (check.hasFault(row.line())) {
             return Optional.empty();
         }
-        Row read = new Row(row.line(), gtin.orElseThrow(), ProductData.of(name, row.text("description"), attributes));
+        Row read = new Row(
+                row.line(),
+                gtin.orElseThrow(),
+                ProductData.of(name, row.text("description"), attributes),
+                shopColumns.sku(row),
+                shopColumns.pictures(row, product));
         describe(read, product);
         return Optional.of(read);
     }
@@ -129,6 +138,7 @@ final class CatalogueFile {
     private void describe(Row row, Optional<Product> product) {
         Optional<ProductData> before = product.map(Product::sheet);
         ProductData after = before.map(row.sheet()::withTheRestOf).orElse(row.sheet());
+        String sku = product.map(Product::sku).orElse("");
         check.row(
                 row.line(),
                 product.map(Product::isWithdrawn).orElse(true),
@@ -138,6 +148,12 @@ final class CatalogueFile {
                                 "description",
                                 before.map(ProductData::description).orElse(""),
                                 after.description())
+                        .with(ShopColumns.SKU, sku, row.sku().isEmpty() ? sku : row.sku())
+                        .with(
+                                ShopColumns.PICTURES,
+                                row.pictureAddresses().isEmpty()
+                                        ? ""
+                                        : String.valueOf(row.pictureAddresses().size()))
                         .withAll(before.map(ProductData::attributes).orElse(Map.of()), after.attributes()));
     }
 }

@@ -55,6 +55,7 @@ public class DescribingProducts {
     private final ProductFiles files;
     private final Organisations organisations;
     private final ProductChecks checks;
+    private final FetchingPictures fetching;
 
     @Inject
     DescribingProducts(
@@ -62,7 +63,9 @@ public class DescribingProducts {
             Versions versions,
             ProductFiles files,
             Organisations organisations,
-            ProductChecks checks) {
+            ProductChecks checks,
+            FetchingPictures fetching) {
+        this.fetching = fetching;
         this.unitOfWork = unitOfWork;
         this.versions = versions;
         this.files = files;
@@ -98,17 +101,38 @@ public class DescribingProducts {
                 return new ListOutcome.NotStored(SUSPENDED.problems());
             }
             List<Versions.Change> changes = new ArrayList<>();
+            int changed = 0;
             for (CatalogueFile.Row row : rows) {
                 ProductData sheet = Versions.product(session, row.gtin())
                         .map(known -> row.sheet().withTheRestOf(known.sheet()))
                         .orElse(row.sheet());
-                versions.next(session, row.gtin(), sheet).ifPresent(changes::add);
+                Optional<Versions.Change> change = versions.next(session, row.gtin(), sheet);
+                change.ifPresent(changes::add);
+                boolean newSku = !row.sku().isEmpty() && setSku(session, row.gtin(), row.sku());
+                changed +=
+                        change.isPresent() || newSku || !row.pictureAddresses().isEmpty() ? 1 : 0;
             }
-            return changes.isEmpty()
-                    ? ListOutcome.Stored.NOTHING
-                    : new ListOutcome.Stored(
-                            List.of(), 0, changes.size(), List.of(versions.send(session, who, party, changes)));
+            fetching.start(session, rows);
+            return new ListOutcome.Stored(
+                    List.of(),
+                    0,
+                    changed,
+                    changes.isEmpty() ? List.of() : List.of(versions.send(session, who, party, changes)));
         }));
+    }
+
+    /** Gives a stored product its SKU, of up to {@link Product#SKU_CHARACTERS_MAX} characters; "" removes it. False if nothing changes. */
+    public boolean setSku(String gtin, String sku) {
+        return Gtin.read(gtin)
+                .map(read -> unitOfWork.inOwnDatabase(session -> setSku(session, read, sku.strip())))
+                .orElse(false);
+    }
+
+    private static boolean setSku(Session session, Gtin gtin, String sku) {
+        Optional<Product> changed =
+                Versions.product(session, gtin).filter(product -> !product.sku().equals(sku));
+        changed.ifPresent(product -> product.setSku(sku));
+        return changed.isPresent();
     }
 
     /** Stores one product's data: a new product, or a new version of the product with this GTIN. */

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 @Entity
 @Table(name = "product")
 public class Product {
+    public static final int SKU_CHARACTERS_MAX = 100;
+
     @Id
     private String id;
 
@@ -21,6 +23,7 @@ public class Product {
     private long createdAt;
     private long describedAt;
     private boolean withdrawn;
+    private String sku = "";
 
     // only the saving of a bill of material updates this column; otherwise a product that is saved at the same moment
     // could overwrite it
@@ -70,6 +73,15 @@ public class Product {
     /** GTIN of 14 digits. */
     public String gtin() {
         return gtin;
+    }
+
+    /** The brand's own number for it, or "". Consumers do not see it. */
+    public String sku() {
+        return sku;
+    }
+
+    void setSku(String sku) {
+        this.sku = sku;
     }
 
     public String name() {

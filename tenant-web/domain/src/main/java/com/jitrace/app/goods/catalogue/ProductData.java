@@ -254,4 +254,9 @@ public record ProductData(
     String hash() {
         return Hash.over(json().canonical()).hex();
     }
+
+    /** These data with other pictures. */
+    ProductData withPictures(List<String> hashes) {
+        return parse(json().with("pictures", hashes));
+    }
 }

@@ -1,16 +1,20 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 
@@ -25,6 +29,10 @@ final class ShopExport {
     private static final Set<String> NAMES = Set.of("title", "name");
     private static final Set<String> DESCRIPTIONS = Set.of("bodyhtml", "description");
     private static final List<String> OPTIONS = List.of("option1value", "option2value", "option3value");
+    private static final Set<String> PICTURES = Set.of("imagesrc", "productimageurl", "images");
+    private static final Set<String> VARIANT_PICTURES = Set.of("variantimage", "variantimageurl");
+    private static final Set<String> FAULTS_OF_SIZE = Set.of("table.too-large", "table.too-many-rows");
+    private static final int ROWS_MAX = 10_000;
     private static final String BLOCKS = "p, div, li, tr, br, h1, h2, h3, h4, h5, h6";
     private static final Pattern TAG =
             Pattern.compile("</(p|div|li|b|strong|em|span|h[1-6])>|<br ?/?>", Pattern.CASE_INSENSITIVE);
@@ -34,6 +42,9 @@ final class ShopExport {
     private final int barcode;
     private final int name;
     private final int description;
+    private final int picture;
+    private final int variantPicture;
+    private final int parent;
     private final List<Integer> options;
     private final Map<String, String> plainTexts = new HashMap<>();
 
@@ -43,16 +54,43 @@ final class ShopExport {
         barcode = column(table, BARCODES);
         name = column(table, NAMES);
         description = column(table, DESCRIPTIONS);
+        picture = column(table, PICTURES);
+        variantPicture = column(table, VARIANT_PICTURES);
+        parent = column(table, Set.of("parent"));
         options = OPTIONS.stream().map(option -> column(table, Set.of(option))).toList();
     }
 
-    /** Any other table stays as it is. */
-    static Table asCatalogue(Table table) {
+    /** Any other table stays as it is. An export may be larger than other catalogues, because it has HTML and a row for each picture. */
+    static Table read(byte[] bytes, TableKind kind) throws UnreadableTable {
+        try {
+            Table table = kind.read(bytes);
+            return asCatalogue(table).orElse(table);
+        } catch (UnreadableTable refusal) {
+            if (!FAULTS_OF_SIZE.contains(refusal.fault().code())) {
+                throw refusal;
+            }
+            return readLarge(bytes, kind)
+                    .filter(table -> table.rows().size() <= kind.rowsMax())
+                    .orElseThrow(() -> refusal);
+        }
+    }
+
+    private static Optional<Table> readLarge(byte[] bytes, TableKind kind) {
+        try {
+            return asCatalogue(
+                    new TableKind(TableKind.BYTES_MAX, ROWS_MAX, kind.columnsMax(), kind.isColumn(), kind.isKey())
+                            .read(bytes));
+        } catch (UnreadableTable noExportEither) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Table> asCatalogue(Table table) {
         ShopExport export = new ShopExport(table);
         boolean known = export.handle >= 0 || column(table, Set.of(WOOCOMMERCE_BARCODE)) >= 0;
         return known && export.barcode >= 0 && export.name >= 0 && table.hasValues(export.barcode)
-                ? export.catalogue()
-                : table;
+                ? Optional.of(export.catalogue())
+                : Optional.empty();
     }
 
     static boolean isHeader(String text) {
@@ -74,6 +112,7 @@ final class ShopExport {
         Map<String, List<List<String>>> products =
                 table.rows().stream().collect(Collectors.groupingBy(row -> Table.cell(row, handle)));
         List<List<String>> rows = new ArrayList<>();
+        Map<String, List<String>> parents = parents();
         List<Integer> lines = new ArrayList<>();
         for (int number = 1; number <= table.rows().size(); number++) {
             List<String> row = table.rows().get(number - 1);
@@ -82,7 +121,11 @@ final class ShopExport {
                 lines.add(table.line(number));
             } else if (!row.get(barcode).isEmpty()) {
                 String product = Table.cell(row, handle);
-                rows.add(variant(row, product.isEmpty() ? List.of(row) : products.getOrDefault(product, List.of(row))));
+                rows.add(variant(
+                        row,
+                        product.isEmpty()
+                                ? List.of(parents.getOrDefault(Table.cell(row, parent), row))
+                                : products.getOrDefault(product, List.of(row))));
                 lines.add(table.line(number));
             }
         }
@@ -91,12 +134,28 @@ final class ShopExport {
         return leftOut == 0 ? read : read.with(Sentence.of("table.shop-left-out", leftOut));
     }
 
+    /** WooCommerce names the parent of a variation by its SKU, or like "id:10". */
+    private Map<String, List<String>> parents() {
+        int id = column(table, Set.of("id"));
+        int sku = column(table, Set.of("sku"));
+        Map<String, List<String>> parents = new HashMap<>();
+        for (List<String> row : table.rows()) {
+            parents.put("id:" + Table.cell(row, id), row);
+            parents.put(Table.cell(row, sku), row);
+        }
+        parents.remove("");
+        return parents;
+    }
+
     private List<String> header() {
         List<String> header = new ArrayList<>(table.header());
         header.set(barcode, "gtin");
         header.set(name, "name");
         if (description >= 0) {
             header.set(description, "description");
+        }
+        if (picture >= 0) {
+            header.set(picture, ShopColumns.PICTURES);
         }
         return header;
     }
@@ -116,7 +175,28 @@ final class ShopExport {
                     description,
                     plainTexts.computeIfAbsent(ownOrFirst(row, product, description), ShopExport::plainText));
         }
+        if (picture >= 0) {
+            cells.set(picture, pictures(row, product));
+        }
+        if (picture >= 0 && variantPicture >= 0) {
+            cells.set(variantPicture, "");
+        }
         return cells;
+    }
+
+    /** The variant's own picture, then those of its product that do not show another variant. */
+    private String pictures(List<String> row, List<List<String>> product) {
+        Set<String> ofVariants =
+                product.stream().map(other -> Table.cell(other, variantPicture)).collect(Collectors.toSet());
+        return Stream.concat(
+                        Stream.of(Table.cell(row, handle >= 0 ? variantPicture : picture)),
+                        product.stream()
+                                .map(other -> Table.cell(other, picture))
+                                .filter(address -> !ofVariants.contains(address)))
+                .filter(address -> !address.isEmpty())
+                .distinct()
+                .limit(ProductData.PICTURES_MAX)
+                .collect(Collectors.joining(" "));
     }
 
     private static String ownOrFirst(List<String> row, List<List<String>> product, int column) {

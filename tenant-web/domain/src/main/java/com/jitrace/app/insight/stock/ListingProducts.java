@@ -49,10 +49,12 @@ public class ListingProducts {
         this.clock = clock;
     }
 
-    /** @param text part of a name or GTIN, or "" */
+    /** @param text part of a name, GTIN or SKU, or "" */
     public ListPage<ProductRow> products(String text, int number) {
         Sql source = Sql.of(
-                "product p WHERE ?", Sql.of("p.withdrawn = 0").andIf(!text.isEmpty(), "?", KnownNames.named(text)));
+                "product p WHERE ?",
+                Sql.of("p.withdrawn = 0")
+                        .andIf(!text.isEmpty(), "? OR p.sku LIKE ?", KnownNames.named(text), Sql.containing(text)));
         return read(session -> ListPage.read(
                 session,
                 source,

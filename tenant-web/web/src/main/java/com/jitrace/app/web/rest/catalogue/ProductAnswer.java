@@ -12,6 +12,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record ProductAnswer(
         String id,
         String gtin,
+        Optional<String> sku,
 
         @Schema(description = "The hash of these data, as the chain has it")
         String sheetHash,
@@ -39,6 +40,7 @@ public record ProductAnswer(
         return new ProductAnswer(
                 product.id(),
                 product.gtin(),
+                Optional.of(product.sku()).filter(sku -> !sku.isEmpty()),
                 product.sheetHash(),
                 sheet.name(),
                 sheet.description(),

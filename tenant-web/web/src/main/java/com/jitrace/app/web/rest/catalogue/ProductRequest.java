@@ -19,6 +19,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
                 "A product's data. A field that is left out keeps its value; an empty text, list or object empties it.")
 public record ProductRequest(
         String gtin,
+
+        @Schema(description = "Your own number for it; consumers do not see it")
+        Optional<String> sku,
+
         @Schema(description = "Required for a new product") Optional<String> name,
         Optional<String> description,
         @Schema(description = "By pack.attribute") Optional<Map<String, String>> attributes,

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.catalogue;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -72,7 +73,9 @@ public class ProductsResource {
     public record ProductsTaken(
             Optional<List<Long>> submissions,
 
-            @Schema(description = "0 if nothing has changed, otherwise left out")
+            @Schema(
+                    description =
+                            "Left out beside submissions; otherwise how many products got only an SKU or addresses of pictures")
             Optional<Integer> products,
 
             Optional<List<Note>> notes) {}
@@ -134,7 +137,7 @@ public class ProductsResource {
                 ignored.in(CatalogueImporter.KIND, ImportOptions.NONE), inUtf8(headers, file), Integer.MAX_VALUE);
         return switch (imported.outcome()) {
             case ListOutcome.Stored stored ->
-                taken(stored.submissions(), imported.check().notes());
+                taken(stored.submissions(), stored.changed(), imported.check().notes());
             case ListOutcome.NotStored not -> refused("CATALOGUE", not.faults());
         };
     }
@@ -156,18 +159,28 @@ public class ProductsResource {
             operationId = "writeProduct",
             summary = "Write a product, or import a catalogue",
             description =
-                    "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description and one for each attribute.")
+                    "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description, sku, pictures and one for each attribute.")
     @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
     @APIResponse(
             responseCode = "200",
-            description = "Nothing has changed",
+            description = "Nothing for the chain has changed",
             content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
     public Response write(ProductRequest product, @Context HttpServletRequest request) {
+        if (product.sku().orElse("").length() > Product.SKU_CHARACTERS_MAX) {
+            return refused("SHEET", List.of(FieldFault.of("sku", "product.sku-length", Product.SKU_CHARACTERS_MAX)));
+        }
         ProductForm form = product.over(
                 describing.published(product.gtin()), SentFields.of(request).nulls());
         return switch (describing.take(form, product.translationsByLanguage())) {
-            case DescribingProducts.Described described ->
-                taken(described.outboxId() == 0 ? List.of() : List.of(described.outboxId()), List.of());
+            case DescribingProducts.Described described -> {
+                boolean newSku = product.sku()
+                        .map(sku -> describing.setSku(product.gtin(), sku))
+                        .orElse(false);
+                yield taken(
+                        described.outboxId() == 0 ? List.of() : List.of(described.outboxId()),
+                        newSku ? 1 : 0,
+                        List.of());
+            }
             case DescribingProducts.Faulty faulty -> refused("SHEET", faulty.problems());
         };
     }
@@ -203,9 +216,9 @@ public class ProductsResource {
                 .toList();
     }
 
-    private static Response taken(List<Long> submissions, List<Sentence> notes) {
+    private static Response taken(List<Long> submissions, int changed, List<Sentence> notes) {
         return submissions.isEmpty()
-                ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(0), Note.of(notes)))
+                ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(changed), Note.of(notes)))
                         .build()
                 : Answers.accepted(
                         new ProductsTaken(Optional.of(submissions), Optional.empty(), Note.of(notes)),

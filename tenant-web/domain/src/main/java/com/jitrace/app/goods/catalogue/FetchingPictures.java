@@ -1,0 +1,145 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** The job that gives products the pictures whose addresses a catalogue has named. It fails, naming the products, if one is missing. */
+@ApplicationScoped
+class FetchingPictures implements JobHandler {
+    private static final String KIND = "catalogue.pictures";
+    private static final Duration RUN_MAX = Duration.ofMinutes(30);
+    private static final int NAMED_MAX = 3;
+
+    private record Wanted(String id, String gtin, String name, String pictureAddresses) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Jobs jobs;
+    private final OutboundGuard guard;
+    private final Pictures pictures;
+    private final Versions versions;
+    private final Organisations organisations;
+
+    @Inject
+    FetchingPictures(
+            UnitOfWork unitOfWork,
+            Jobs jobs,
+            OutboundGuard guard,
+            Pictures pictures,
+            Versions versions,
+            Organisations organisations) {
+        this.unitOfWork = unitOfWork;
+        this.jobs = jobs;
+        this.guard = guard;
+        this.pictures = pictures;
+        this.versions = versions;
+        this.organisations = organisations;
+    }
+
+    /** In the transaction that stores the rows. */
+    void start(Session session, List<CatalogueFile.Row> rows) {
+        List<CatalogueFile.Row> wanted =
+                rows.stream().filter(row -> !row.pictureAddresses().isEmpty()).toList();
+        if (wanted.isEmpty()) {
+            return;
+        }
+        session.flush();
+        wanted.forEach(row -> Sql.of(
+                        "UPDATE product SET picture_addresses = ? WHERE gtin = ?",
+                        String.join("\n", row.pictureAddresses()),
+                        row.gtin().value())
+                .execute(session));
+        jobs.start(
+                session,
+                new JobRequest(
+                        KIND,
+                        String.valueOf(wanted.size()),
+                        CanonicalJson.EMPTY.with(
+                                "gtins",
+                                wanted.stream().map(row -> row.gtin().value()).toList()),
+                        wanted.size()));
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public JobResult run(JobRun run) {
+        List<Wanted> all = unitOfWork.inOwnDatabase(session -> Sql.of(
+                        "SELECT id, gtin, name, picture_addresses FROM product WHERE gtin IN (?) AND picture_addresses IS NOT NULL ORDER BY name, id",
+                        run.parameters().texts("gtins"))
+                .list(session, Wanted.class));
+        PictureDownloads downloads = new PictureDownloads(guard, pictures);
+        Set<String> incomplete = new LinkedHashSet<>();
+        long end = unitOfWork.now() + RUN_MAX.toMillis();
+        for (int done = 0; done < all.size(); done++) {
+            if (unitOfWork.now() > end) {
+                return new JobResult.NotDone("products.pictures-slow", String.valueOf(RUN_MAX.toMinutes()));
+            }
+            Wanted product = all.get(done);
+            Set<String> hashes = new LinkedHashSet<>();
+            for (String address : product.pictureAddresses().lines().toList()) {
+                run.progress(done, all.size());
+                switch (downloads.take(address)) {
+                    case Pictures.Taken taken -> hashes.add(taken.hash());
+                    case Pictures.NotTaken not -> incomplete.add(product.name());
+                    case Pictures.NoSpace full -> {
+                        return new JobResult.NotDone(
+                                "products.pictures-no-space", String.valueOf(Pictures.SPACE_BYTES_MAX >> 30));
+                    }
+                }
+            }
+            store(run, product, List.copyOf(hashes), !incomplete.contains(product.name()));
+        }
+        return incomplete.isEmpty()
+                ? new JobResult.Finished(Optional.empty(), "")
+                : new JobResult.NotDone("products.pictures-missing", named(incomplete));
+    }
+
+    /** The addresses of an incomplete product stay, so that a restarted job reports it too. */
+    private void store(JobRun run, Wanted wanted, List<String> hashes, boolean complete) {
+        String party = organisations.brandParty(run.organisation());
+        unitOfWork.inOwnDatabase(session -> {
+            run.passPointOfNoReturn(session);
+            Product product = session.find(Product.class, wanted.id(), LockModeType.PESSIMISTIC_WRITE);
+            if (!hashes.isEmpty()
+                    && !product.isWithdrawn()
+                    && product.sheet().pictures().isEmpty()) {
+                versions.next(session, new Gtin(wanted.gtin()), product.sheet().withPictures(hashes))
+                        .ifPresent(change -> versions.send(session, run.who(), party, List.of(change)));
+            }
+            if (complete) {
+                Sql.of("UPDATE product SET picture_addresses = NULL WHERE id = ?", wanted.id())
+                        .execute(session);
+            }
+            return true;
+        });
+    }
+
+    private static String named(Set<String> products) {
+        return products.size()
+                + products.stream()
+                        .limit(NAMED_MAX)
+                        .collect(Collectors.joining("; ", " (", products.size() > NAMED_MAX ? "; …)" : ")"));
+    }
+}

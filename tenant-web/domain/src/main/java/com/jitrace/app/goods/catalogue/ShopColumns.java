@@ -1,0 +1,74 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.outbound.OutboundPolicy;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.text.Sentence;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads a catalogue's SKUs and the addresses of its pictures. A product is whole without them, so a bad value gives a note and no fault. */
+final class ShopColumns {
+    static final String SKU = "sku";
+    static final String PICTURES = "pictures";
+    static final List<FileField> FIELDS = Stream.of(
+                    FileField.of(SKU, Header.SKU), FileField.of(PICTURES, Header.PICTURES))
+            .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
+            .toList();
+
+    /** An address may have commas itself. */
+    private static final Pattern BETWEEN_ADDRESSES = Pattern.compile("(?i)[\\s,;|]{1,10}(?=https?://)");
+
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?i)https?://.{1," + OutboundPolicy.ADDRESS_CHARACTERS_MAX + "}");
+
+    private final FileCheck check;
+    private final Set<String> skus = new HashSet<>();
+
+    ShopColumns(FileCheck check) {
+        this.check = check;
+    }
+
+    /** "" if the row has none. Shopify guards one that looks like a number with an apostrophe. */
+    String sku(FieldRow row) {
+        String sku = row.text(SKU).replaceFirst("^'", "");
+        if (sku.length() > Product.SKU_CHARACTERS_MAX || Table.isError(sku) || Table.isShortened(sku)) {
+            check.note(Sentence.of("table.sku-bad", row.line(), sku, Product.SKU_CHARACTERS_MAX));
+            return "";
+        }
+        if (!sku.isEmpty() && !skus.add(sku.toLowerCase(Locale.ROOT))) {
+            check.note(Sentence.of("table.sku-twice", row.line(), sku));
+        }
+        return sku;
+    }
+
+    /** None for a product that has pictures, because the brand may have chosen those for comparing. */
+    List<String> pictures(FieldRow row, Optional<Product> product) {
+        if (row.text(PICTURES).isEmpty()) {
+            return List.of();
+        }
+        if (product.filter(known -> !known.sheet().pictures().isEmpty()).isPresent()) {
+            check.note(Sentence.of("table.pictures-kept"));
+            return List.of();
+        }
+        List<String> named =
+                BETWEEN_ADDRESSES.splitAsStream(row.text(PICTURES)).distinct().toList();
+        List<String> addresses =
+                named.stream().filter(ADDRESS.asMatchPredicate()).toList();
+        if (addresses.size() < named.size()) {
+            check.noteOnce(Sentence.of("table.picture-no-address", row.line()));
+        }
+        if (!addresses.isEmpty()) {
+            check.note(Sentence.of("table.pictures-follow", ProductData.PICTURES_MAX));
+        }
+        return addresses.stream().limit(ProductData.PICTURES_MAX).toList();
+    }
+}
