@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 
 /** Reads SAP's delivery IDoc (DELVRY03 to DELVRY07). Goods are named by SSCC, because SAP's serial number is too short for a code. */
 final class IdocConnector extends ShippedConnector implements FileConnector {
+    // the values of E1EDL44/VELIN
+    private static final String MATERIAL = "1";
+    private static final String INNER_UNIT = "3";
+
     IdocConnector() {
         super("sap-idoc", ConnectorSetting.optionalText("code-field"), ConnectorSetting.optionalText("piece-unit"));
     }
@@ -63,32 +67,68 @@ final class IdocConnector extends ShippedConnector implements FileConnector {
                 .filter(one -> !one.isEmpty())
                 .findFirst()
                 .orElse("");
+        String pieceUnit = settings.getOrDefault("piece-unit", "");
+        List<TradeDocument.HandlingUnit> units = codes.isEmpty() ? units(header, pieceUnit) : List.of();
         // SAP gives each repetition a new DOCNUM, so the delivery's own number is the id
         return new TradeDocument.Delivery(
                 sender + "/" + number,
                 number,
                 order,
                 customer,
-                codes.isEmpty() ? outermostUnits(header) : codes,
-                pieces(header, settings.getOrDefault("piece-unit", "")));
+                codes.isEmpty() ? outermost(units) : codes,
+                pieces(header.all("E1EDL24"), "LFIMG", "VRKME", pieceUnit),
+                Map.of(),
+                units);
     }
 
-    private static List<String> outermostUnits(IdocSegment header) {
-        Set<String> inner = header.all("E1EDL44")
-                .filter(content -> content.field("VELIN").equals("3"))
-                .map(content -> content.field("EXIDV"))
-                .collect(Collectors.toSet());
+    private static List<TradeDocument.HandlingUnit> units(IdocSegment header, String pieceUnit) {
+        Map<String, List<String>> byPosition = header.all("E1EDL24")
+                .collect(Collectors.groupingBy(
+                        item -> withoutZeros(item.field("POSNR")),
+                        Collectors.flatMapping(IdocConnector::productNumbers, Collectors.toList())));
         return header.all("E1EDL37")
-                .map(unit -> unit.field("EXIDV"))
-                .filter(unit -> !inner.contains(unit))
-                .map(unit -> unit.replaceFirst("^00(?=[0-9]{18}$)", ""))
+                .map(unit -> new TradeDocument.HandlingUnit(
+                        unitNumber(unit),
+                        contents(unit, INNER_UNIT)
+                                .map(IdocConnector::unitNumber)
+                                .toList(),
+                        contents(unit, MATERIAL)
+                                .flatMap(content -> Stream.concat(
+                                        productNumbers(content),
+                                        byPosition
+                                                .getOrDefault(withoutZeros(content.field("POSNR")), List.of())
+                                                .stream()))
+                                .distinct()
+                                .toList(),
+                        pieces(contents(unit, MATERIAL), "VEMNG", "VEMEH", pieceUnit)))
                 .toList();
     }
 
-    private static int pieces(IdocSegment header, String unit) {
-        return header.all("E1EDL24")
-                .filter(item -> !unit.isEmpty() && item.field("VRKME").equalsIgnoreCase(unit))
-                .mapToInt(item -> whole(item.field("LFIMG")))
+    private static Stream<IdocSegment> contents(IdocSegment unit, String kind) {
+        return unit.all("E1EDL44").filter(content -> content.field("VELIN").equals(kind));
+    }
+
+    private static Stream<String> productNumbers(IdocSegment segment) {
+        return Stream.of(segment.field("EAN11"), withoutZeros(segment.field("MATNR")))
+                .filter(number -> !number.isEmpty());
+    }
+
+    private static String unitNumber(IdocSegment segment) {
+        return segment.field("EXIDV").replaceFirst("^00(?=[0-9]{18}$)", "");
+    }
+
+    private static List<String> outermost(List<TradeDocument.HandlingUnit> units) {
+        Set<String> inner =
+                units.stream().flatMap(unit -> unit.inner().stream()).collect(Collectors.toSet());
+        return units.stream()
+                .map(TradeDocument.HandlingUnit::number)
+                .filter(number -> !inner.contains(number))
+                .toList();
+    }
+
+    private static int pieces(Stream<IdocSegment> items, String quantityField, String unitField, String unit) {
+        return items.filter(item -> !unit.isEmpty() && item.field(unitField).equalsIgnoreCase(unit))
+                .mapToInt(item -> whole(item.field(quantityField)))
                 .sum();
     }
 

@@ -10,6 +10,8 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 
@@ -75,5 +77,18 @@ record JsonPart(JsonValue value) {
             throw new ConnectorFault("fault.missing", field);
         }
         return (int) Math.ceil(number.doubleValue());
+    }
+
+    boolean isTrue(String field) {
+        return at(field).value.equals(JsonValue.TRUE);
+    }
+
+    /** {@link Instant#EPOCH} if it is missing. */
+    Instant time(String field) {
+        try {
+            return has(field) ? Instant.parse(text(field)) : Instant.EPOCH;
+        } catch (DateTimeParseException e) {
+            throw new ConnectorFault("fault.missing", field);
+        }
     }
 }

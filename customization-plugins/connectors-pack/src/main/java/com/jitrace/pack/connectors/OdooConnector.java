@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Reads Odoo's finished outgoing transfers by its JSON-2 API. A reference to another record is a pair of id and name, or false. */
 final class OdooConnector extends ShippedConnector implements PollConnector {
@@ -56,26 +57,64 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
                                 List.of(List.of("picking_id", "in", ids), List.of("quantity", ">", 0)),
                                 "fields",
                                 List.of("picking_id", "lot_id", "result_package_id")));
-        return lines.map(all -> page(
-                transfers,
-                transfer -> TIME.parse(transfer.text("write_date"), Instant::from),
-                transfer -> delivery(transfer, all)));
+        return lines.then(all -> customerReferences(settings, transfers)
+                .map(references -> page(
+                        transfers,
+                        transfer -> TIME.parse(transfer.text("write_date"), Instant::from),
+                        transfer -> delivery(transfer, all, references))));
+    }
+
+    /** The buyers' own order numbers, by the seller's. An Odoo without the Sales app has no such orders. */
+    private static Conversation<Map<String, String>> customerReferences(
+            Map<String, String> settings, List<JsonPart> transfers) {
+        List<String> origins = transfers.stream()
+                .map(transfer -> transfer.text("origin"))
+                .filter(origin -> !origin.isEmpty())
+                .toList();
+        if (origins.isEmpty()) {
+            return new Conversation.Done<>(Map.of());
+        }
+        return call(
+                        settings,
+                        "stock.picking/fields_get",
+                        Map.of("allfields", List.of("sale_id"), "attributes", List.of("type")))
+                .<List<JsonPart>>then(fields -> fields.has("sale_id")
+                        ? search(
+                                settings,
+                                "sale.order",
+                                Map.of(
+                                        "domain",
+                                        List.of(List.of("name", "in", origins)),
+                                        "fields",
+                                        List.of("name", "client_order_ref")))
+                        : new Conversation.Done<>(List.of()))
+                .map(orders -> orders.stream()
+                        .collect(Collectors.toMap(
+                                order -> order.text("name"),
+                                order -> order.text("client_order_ref"),
+                                // two companies in one database can use the same number
+                                (one, other) -> "")));
     }
 
     private static Conversation<List<JsonPart>> search(
             Map<String, String> settings, String model, Map<String, ?> arguments) {
+        return call(settings, model + "/search_read", arguments).map(JsonPart::list);
+    }
+
+    private static Conversation<JsonPart> call(Map<String, String> settings, String method, Map<String, ?> arguments) {
         return Conversation.call(
-                        "/json/2/" + model + "/search_read",
+                        "/json/2/" + method,
                         Map.of(
                                 "Authorization",
                                 "bearer " + settings.get("api-key"),
                                 "X-Odoo-Database",
                                 settings.getOrDefault("database", "")),
                         JsonPart.write(arguments))
-                .map(answer -> JsonPart.parse(answer).list());
+                .map(JsonPart::parse);
     }
 
-    private static TradeDocument delivery(JsonPart transfer, List<JsonPart> lines) {
+    private static TradeDocument delivery(JsonPart transfer, List<JsonPart> lines, Map<String, String> references) {
+        String reference = references.getOrDefault(transfer.text("origin"), "");
         String id = transfer.text("id");
         List<String> goods = lines.stream()
                 .filter(line -> line.at("picking_id").at(0).text().equals(id))
@@ -86,7 +125,7 @@ final class OdooConnector extends ShippedConnector implements PollConnector {
         return new TradeDocument.Delivery(
                 id,
                 transfer.text("name"),
-                transfer.text("origin"),
+                reference.isEmpty() ? transfer.text("origin") : reference,
                 List.of(partner, partner.replaceFirst(", [^,]*$", "")),
                 goods,
                 0);

@@ -1,13 +1,16 @@
 package com.jitrace.pack.connectors;
 
+import com.jitrace.spi.connector.ConnectorFault;
 import com.jitrace.spi.connector.ConnectorSetting;
 import com.jitrace.spi.connector.Conversation;
 import com.jitrace.spi.connector.HookConnector;
+import com.jitrace.spi.connector.PollConnector;
 import com.jitrace.spi.connector.ShopConnector;
 import com.jitrace.spi.connector.TradeDocument;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +18,8 @@ import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Reads Shopify's webhooks about orders, and writes the buyer's links into the order's metafield {@code jitrace.links}. */
-final class ShopifyConnector extends ShippedConnector implements HookConnector, ShopConnector {
-    private static final String ADMIN_API = "/admin/api/2026-07/graphql.json";
+/** Reads Shopify's orders from its webhooks and its Admin API, and writes the buyer's links into the order's metafield {@code jitrace.links}. */
+final class ShopifyConnector extends ShippedConnector implements HookConnector, PollConnector, ShopConnector {
     private static final Set<String> TOPICS =
             Set.of("orders/create", "orders/paid", "orders/updated", "orders/cancelled");
     private static final String SET_LINKS = """
@@ -26,15 +28,43 @@ final class ShopifyConnector extends ShippedConnector implements HookConnector, 
             }""";
 
     ShopifyConnector() {
-        super("shopify", ConnectorSetting.password("signing-secret"), ConnectorSetting.password("access-token"));
+        super(
+                "shopify",
+                ConnectorSetting.optionalText("client-id"),
+                ConnectorSetting.optionalPassword("client-secret"),
+                ConnectorSetting.optionalPassword("signing-secret"),
+                ConnectorSetting.optionalPassword("access-token"));
+    }
+
+    @Override
+    public void checkSettings(Map<String, String> settings) {
+        boolean hasToken = !settings.getOrDefault("access-token", "").isEmpty();
+        if (signingSecret(settings).isEmpty() || !(hasToken || ShopifyAdminApi.hasClient(settings))) {
+            throw new ConnectorFault("fault.shopify-access");
+        }
+    }
+
+    /** An app's own subscriptions are signed with its client secret. */
+    private static String signingSecret(Map<String, String> settings) {
+        String own = settings.getOrDefault("signing-secret", "");
+        return own.isEmpty() ? settings.getOrDefault("client-secret", "") : own;
+    }
+
+    @Override
+    public Conversation<PollPage> poll(Instant since, int offset, Map<String, String> settings) {
+        return pollAfter(since, "", settings);
+    }
+
+    @Override
+    public Conversation<PollPage> pollAfter(Instant since, String cursor, Map<String, String> settings) {
+        return ShopifyAdminApi.signIn(settings).then(api -> new ShopifyOrders(api).page(since, cursor));
     }
 
     @Override
     public boolean isSigned(Map<String, String> headers, byte[] body, Map<String, String> settings) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(
-                    settings.getOrDefault("signing-secret", "").getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
+            mac.init(new SecretKeySpec(signingSecret(settings).getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
             return MessageDigest.isEqual(
                     Base64.getEncoder().encode(mac.doFinal(body)),
                     headers.getOrDefault("x-shopify-hmac-sha256", "").getBytes(StandardCharsets.UTF_8));
@@ -60,7 +90,11 @@ final class ShopifyConnector extends ShippedConnector implements HookConnector, 
                                 line.text("sku"),
                                 line.whole(line.has("current_quantity") ? "current_quantity" : "quantity")))
                         .toList(),
-                order.has("cancelled_at")));
+                order.has("cancelled_at") || order.text("financial_status").equals("voided"),
+                order.has("closed_at")
+                        || order.isTrue("test")
+                        || order.text("fulfillment_status").equals("fulfilled"),
+                order.time("updated_at")));
     }
 
     @Override
@@ -76,11 +110,8 @@ final class ShopifyConnector extends ShippedConnector implements HookConnector, 
                 "multi_line_text_field",
                 "value",
                 String.join("\n", links));
-        return GraphQl.ask(
-                        ADMIN_API,
-                        Map.of("X-Shopify-Access-Token", settings.getOrDefault("access-token", "")),
-                        SET_LINKS,
-                        Map.of("metafields", List.of(field)))
+        return ShopifyAdminApi.signIn(settings)
+                .then(api -> api.ask(SET_LINKS, Map.of("metafields", List.of(field))))
                 .map(data -> GraphQl.withoutErrors(data.required("metafieldsSet"), "userErrors"));
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.spi.connector.TradeDocument;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads placed orders from Vendure's Admin API, and writes the buyer's links into the order's custom field {@code jitraceLinks}. */
 final class VendureConnector extends ShippedConnector implements PollConnector, ShopConnector {
@@ -45,7 +46,7 @@ final class VendureConnector extends ShippedConnector implements PollConnector, 
                         Map.of("since", since.toString(), "skip", offset, "take", PAGE_ROWS))
                 .map(data -> page(
                         data.required("orders").required("items").list(),
-                        order -> Instant.parse(order.text("updatedAt")),
+                        order -> order.time("updatedAt"),
                         VendureConnector::order));
     }
 
@@ -74,6 +75,8 @@ final class VendureConnector extends ShippedConnector implements PollConnector, 
                         .map(line -> new TradeDocument.OrderLine(
                                 line.at("productVariant").text("sku"), line.whole("quantity")))
                         .toList(),
-                order.text("state").equals("Cancelled"));
+                order.text("state").equals("Cancelled"),
+                Set.of("Shipped", "Delivered").contains(order.text("state")),
+                order.time("updatedAt"));
     }
 }

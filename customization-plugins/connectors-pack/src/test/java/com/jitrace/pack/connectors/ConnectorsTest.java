@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,25 @@ class ConnectorsTest {
         @Override
         protected OdooConnector connector() {
             return new OdooConnector();
+        }
+
+        @Test
+        void theOrderNumberIsTheBuyersOwnIfOdooHasIt() {
+            assertThat(orderNumber("{\"sale_id\":{}}", "[{\"name\":\"S00042\",\"client_order_ref\":\"PO-7\"}]"))
+                    .isEqualTo("PO-7");
+            assertThat(orderNumber("{\"sale_id\":{}}", "[{\"name\":\"S00042\",\"client_order_ref\":false}]"))
+                    .isEqualTo("S00042");
+            assertThat(orderNumber("{}")).isEqualTo("S00042");
+        }
+
+        private String orderNumber(String... aboutSales) {
+            String transfer = "[{\"id\":1,\"origin\":\"S00042\",\"write_date\":\"2027-01-15 08:00:00\"}]";
+            String[] answers = Stream.concat(Stream.of(transfer, "[]"), Stream.of(aboutSales))
+                    .toArray(String[]::new);
+            return ((TradeDocument.Delivery) answer(connector().poll(Instant.EPOCH, 0, Map.of()), answers)
+                            .documents()
+                            .getFirst())
+                    .order();
         }
 
         @Test
@@ -97,7 +117,17 @@ class ConnectorsTest {
         void theGoodsAreTheOutermostUnitsOrTheCodesOfTheChosenField() {
             assertThat(read(PALLET, Map.of("piece-unit", "PCE")))
                     .containsExactly(new TradeDocument.Delivery(
-                            "P01/80001", "80001", "", List.of(), List.of("340123450000000017"), 12));
+                            "P01/80001",
+                            "80001",
+                            "",
+                            List.of(),
+                            List.of("340123450000000017"),
+                            12,
+                            Map.of(),
+                            List.of(
+                                    new TradeDocument.HandlingUnit(
+                                            "340123450000000017", List.of("340123450000000024"), List.of(), 0),
+                                    new TradeDocument.HandlingUnit("340123450000000024", List.of(), List.of(), 0))));
             assertThat(read(PALLET, Map.of("code-field", "ZCODE")))
                     .containsExactly(new TradeDocument.Delivery("P01/80001", "80001", "", List.of(), List.of("A"), 0));
         }

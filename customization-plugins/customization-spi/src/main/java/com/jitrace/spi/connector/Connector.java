@@ -2,6 +2,7 @@ package com.jitrace.spi.connector;
 
 import com.jitrace.spi.MessageBundle;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Translates the documents of another system. A connector implements {@link FileConnector}, {@link PollConnector} or {@link HookConnector}, and is
@@ -24,4 +25,7 @@ public interface Connector {
     default List<ConnectorSetting> settings() {
         return List.of();
     }
+
+    /** Throws a {@link ConnectorFault} if the values do not fit together. It is called before a route is saved. */
+    default void checkSettings(Map<String, String> settings) {}
 }

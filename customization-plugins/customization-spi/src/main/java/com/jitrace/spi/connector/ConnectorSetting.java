@@ -24,4 +24,8 @@ public record ConnectorSetting(String id, boolean required, boolean secret) {
     public static ConnectorSetting password(String id) {
         return new ConnectorSetting(id, true, true);
     }
+
+    public static ConnectorSetting optionalPassword(String id) {
+        return new ConnectorSetting(id, false, true);
+    }
 }

@@ -38,7 +38,7 @@ record ShopRouteWalk(FreshBrand site, Desk desk) {
                             "http://127.0.0.1:" + shop.getAddress().getPort())
                     .fill("setting-signing-secret", SECRET)
                     .click("save-route")
-                    .isRefused("Access token")
+                    .isRefused("client ID")
                     .fill("setting-access-token", "token")
                     .click("save-route")
                     .isTold("The route is saved");

@@ -7,7 +7,9 @@ import com.jitrace.spi.connector.ConnectorSetting;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,18 +24,40 @@ public class ConnectorCalls {
     }
 
     public boolean is(Route route, Class<? extends Connector> kind) {
-        return described(route).anyMatch(connector -> connector.is(kind));
+        return described(route.connector()).anyMatch(connector -> connector.is(kind));
     }
 
     /** @throws RouteFailure with the connector's own sentence, or if it is broken */
     public <C extends Connector, T> T call(Route route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
-        Map<String, String> settings = described(route)
+        return call(route.connector(), route::setting, kind, call);
+    }
+
+    /** What the connector says against these settings. */
+    Optional<RouteFault> settingsFault(RouteForm form) {
+        try {
+            described(form.connector())
+                    .forEach(known -> call(known.id(), form::setting, Connector.class, (connector, settings) -> {
+                        connector.checkSettings(settings);
+                        return true;
+                    }));
+            return Optional.empty();
+        } catch (RouteFailure e) {
+            return Optional.of(e.fault());
+        }
+    }
+
+    private <C extends Connector, T> T call(
+            String connectorId,
+            UnaryOperator<String> values,
+            Class<C> kind,
+            BiFunction<C, Map<String, String>, T> call) {
+        Map<String, String> settings = described(connectorId)
                 .flatMap(connector -> connector.settings().stream())
                 .map(ConnectorSetting::id)
                 .distinct()
-                .collect(Collectors.toMap(id -> id, route::setting));
+                .collect(Collectors.toMap(id -> id, values));
         InstalledConnectors.Outcome<T> outcome =
-                connectors.call(route.connector(), kind, connector -> call.apply(connector, settings));
+                connectors.call(connectorId, kind, connector -> call.apply(connector, settings));
         return switch (outcome) {
             case InstalledConnectors.Returned<T> returned -> returned.value();
             case InstalledConnectors.Rejected<T> rejected ->
@@ -42,7 +66,7 @@ public class ConnectorCalls {
         };
     }
 
-    private Stream<ConnectorDescription> described(Route route) {
-        return connectors.all().stream().filter(connector -> connector.id().equals(route.connector()));
+    private Stream<ConnectorDescription> described(String id) {
+        return connectors.all().stream().filter(connector -> connector.id().equals(id));
     }
 }

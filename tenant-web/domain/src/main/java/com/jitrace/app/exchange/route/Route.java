@@ -41,6 +41,12 @@ public record Route(
         return settings.getOrDefault(field, "");
     }
 
+    /** A hook polls too if it has a first day, to find what the sender failed to deliver. */
+    public boolean polls() {
+        return place == RoutePlace.HTTP
+                || (place == RoutePlace.HOOK && !setting("since").isEmpty());
+    }
+
     /** What a setting with lines like {@code 10042 = Harbour Wines} makes of a value; itself if no line has it. */
     public String translate(String field, String value) {
         return setting(field)

@@ -1,7 +1,6 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.geo.Areas;
-import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.outbound.OutboundFailure;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.table.FieldFault;
@@ -30,9 +29,11 @@ class RouteFormCheck {
 
     private final OutboundGuard guard;
     private final Clock clock;
+    private final ConnectorCalls connectors;
 
     @Inject
-    RouteFormCheck(OutboundGuard guard, Clock clock) {
+    RouteFormCheck(OutboundGuard guard, Clock clock, ConnectorCalls connectors) {
+        this.connectors = connectors;
         this.guard = guard;
         this.clock = clock;
     }
@@ -50,7 +51,7 @@ class RouteFormCheck {
                 values.put(field.id(), stored.getOrDefault(field.id(), ""));
             } else if (!field.choices().isEmpty()) {
                 values.put(field.id(), field.choices().getFirst());
-            } else if (field.id().equals("since")) {
+            } else if (field.id().equals("since") && kind.place() == RoutePlace.HTTP) {
                 values.put(
                         "since",
                         stored.getOrDefault(
@@ -81,6 +82,11 @@ class RouteFormCheck {
                 && form.setting("sftp-password").isEmpty()
                 && form.setting("sftp-private-key").isEmpty()) {
             faults.add(FieldFault.of("sftp-password", "routes.form.sftp-secret"));
+        }
+        if (faults.isEmpty()) {
+            connectors
+                    .settingsFault(form)
+                    .ifPresent(fault -> faults.add(FieldFault.worded("settings", fault.code(), fault::in)));
         }
         return faults;
     }
@@ -146,7 +152,7 @@ class RouteFormCheck {
         return pair.length == 2
                 && !pair[0].isBlank()
                 && !pair[1].isBlank()
-                && (!field.id().equals("products") || Gtin.read(pair[1].strip()).isPresent());
+                && (!field.id().equals("products") || !SkuContent.read(pair[1]).isEmpty());
     }
 
     private static boolean isDay(String typed) {

@@ -92,6 +92,8 @@ public class RouteKinds {
                         List.of())));
         if (place != RoutePlace.HOOK || !connector.is(HookConnector.class)) {
             fields.addAll(fieldsOf(place));
+        } else if (connector.is(PollConnector.class) && shop) {
+            fields.addAll(fieldsOf(RoutePlace.HTTP));
         }
         fields.addAll(
                 shop

@@ -15,6 +15,8 @@ import org.hibernate.Session;
 /** Gives each document of the current user's organisation one receipt, and publishes those that need a person. */
 @ApplicationScoped
 public class RouteReceipts {
+    private static final int QUEUED_MAX = 10_000;
+
     private final UnitOfWork unitOfWork;
     private final Events events;
 
@@ -25,7 +27,21 @@ public class RouteReceipts {
     }
 
     public Optional<RouteReceipt> find(String id) {
-        return unitOfWork.inOwnDatabase(session -> new ReceiptRows(session).find(id));
+        return unitOfWork.inOwnDatabase(session -> find(session, id));
+    }
+
+    public Optional<RouteReceipt> find(Session session, String id) {
+        return new ReceiptRows(session).find(id);
+    }
+
+    /** Leaves the document to the next run; the caller has locked the route. */
+    public RouteReceipt queue(Session session, Route route, RouteDocument document) {
+        if (Sql.of("SELECT COUNT(*) FROM route_receipt WHERE route_id = ? AND state = 'QUEUED'", route.id())
+                        .number(session)
+                >= QUEUED_MAX) {
+            throw new RouteFailure("routes.queue-full", QUEUED_MAX);
+        }
+        return replace(session, route, document, DocumentOutcome.of(DocumentOutcome.State.QUEUED, 0, List.of()));
     }
 
     /** Some of the route's receipts in this state. */

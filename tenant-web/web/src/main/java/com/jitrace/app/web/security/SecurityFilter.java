@@ -193,7 +193,9 @@ public class SecurityFilter implements Filter {
         if (request.getAttribute(CALLER_UNKNOWN) instanceof RuntimeException failed) {
             return Optional.of(ExceptionResponses.explain(failed, false));
         }
-        boolean refused = request.getAttribute(KEY_REFUSED) != null;
+        // a hook reads the header itself, as the secret of its route
+        boolean refused =
+                request.getAttribute(KEY_REFUSED) != null && !asked.path().startsWith("/api/v1/hooks/");
         return asked.withApiKey() && asked.forProgram() && refused
                 ? Optional.of(new Refusal(
                         new Problem(

@@ -3,13 +3,16 @@ package com.jitrace.app.exchange.route.intake;
 import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
+import com.jitrace.app.exchange.route.RouteFailure;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
+import com.jitrace.app.exchange.route.order.StoredOrder;
 import com.jitrace.app.exchange.route.order.TakingOrders;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,21 +40,40 @@ public class DocumentIntake {
     /** @param arrival a failed document is tried again only if this or its content has changed */
     public RouteReceipt take(Route route, TradeDocument read, String arrival) {
         TradeDocument kept = read instanceof TradeDocument.Order order ? TakingOrders.withRegionOnly(order) : read;
-        String content =
-                RouteJson.write(kept instanceof TradeDocument.Delivery delivery ? StoredDelivery.of(delivery) : kept);
-        String id = route.receiptId((kept instanceof TradeDocument.Order ? "order/" : "delivery/") + kept.id());
-        String hash = Secrets.sha256(arrival + content);
-        if (content.length() > CHARACTERS_MAX || kept.id().length() > ID_CHARACTERS_MAX) {
-            return receipts.issue(
-                    route,
-                    new RouteDocument(id, kept.number(), hash, ""),
-                    DocumentOutcome.failed(
-                            RouteFault.of("routes.document-too-large", CHARACTERS_MAX, ID_CHARACTERS_MAX)));
-        }
-        return answer(route, new RouteDocument(id, kept.number(), hash, content), kept);
+        RouteDocument document = describe(route, kept, arrival);
+        return document.content().isEmpty()
+                ? receipts.issue(route, document, DocumentOutcome.failed(tooLarge()))
+                : answer(route, document, kept);
     }
 
-    /** Tries some of the documents again that a person has queued; false if there were none. */
+    /** Keeps an order for the next run of a route that cannot work now. */
+    public RouteReceipt queue(OrganisationId organisation, Route route, TradeDocument.Order read) {
+        TradeDocument.Order kept = TakingOrders.withRegionOnly(read);
+        RouteDocument document = describe(route, kept, "");
+        if (document.content().isEmpty()) {
+            throw new RouteFailure(tooLarge());
+        }
+        return orders.queue(organisation, route, document, kept);
+    }
+
+    /** Without its content if it is too large. */
+    private static RouteDocument describe(Route route, TradeDocument kept, String arrival) {
+        String content = switch (kept) {
+            case TradeDocument.Order order -> StoredOrder.write(order);
+            case TradeDocument.Delivery delivery -> RouteJson.write(StoredDelivery.of(delivery));
+        };
+        return new RouteDocument(
+                route.receiptId((kept instanceof TradeDocument.Order ? "order/" : "delivery/") + kept.id()),
+                kept.number(),
+                Secrets.sha256(arrival + content),
+                content.length() > CHARACTERS_MAX || kept.id().length() > ID_CHARACTERS_MAX ? "" : content);
+    }
+
+    private static RouteFault tooLarge() {
+        return RouteFault.of("routes.document-too-large", CHARACTERS_MAX, ID_CHARACTERS_MAX);
+    }
+
+    /** Tries some of the documents that are queued; false if there were none. */
     public boolean retryQueued(Route route) {
         List<RouteReceipt> queued = receipts.inState(route, DocumentOutcome.State.QUEUED);
         queued.forEach(receipt -> answer(route, receipt.document(), stored(receipt)));
@@ -89,7 +111,7 @@ public class DocumentIntake {
     private static TradeDocument stored(RouteReceipt receipt) {
         String json = receipt.document().content();
         return JsonFactory.read(json).containsKey("destination")
-                ? RouteJson.read(json, TradeDocument.Order.class)
+                ? StoredOrder.read(json)
                 : RouteJson.read(json, StoredDelivery.class).delivery();
     }
 }

@@ -10,6 +10,7 @@ import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.FileConnector;
@@ -83,6 +84,20 @@ public class FileIntake {
                 whole(route, name, "", body),
                 HookConnector.class,
                 (connector, settings) -> connector.receive(headers, body, settings));
+    }
+
+    /** Keeps the orders of a signed message for the next run. Empty if it has other documents, or too many. */
+    public Optional<List<RouteReceipt>> queueSigned(
+            OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+        List<TradeDocument> found = connectors.call(
+                route,
+                HookConnector.class,
+                (connector, settings) -> List.copyOf(connector.receive(headers, body, settings)));
+        return found.size() <= DOCUMENTS_MAX && found.stream().allMatch(TradeDocument.Order.class::isInstance)
+                ? Optional.of(found.stream()
+                        .map(order -> documents.queue(organisation, route, (TradeDocument.Order) order))
+                        .toList())
+                : Optional.empty();
     }
 
     private static RouteDocument whole(Route route, String name, String arrival, byte[] file) {

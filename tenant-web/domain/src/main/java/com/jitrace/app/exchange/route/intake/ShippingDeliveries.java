@@ -35,10 +35,16 @@ class ShippingDeliveries {
     private final DeliveryCustomers customers;
     private final RecordingMovements movements;
     private final RouteReceipts receipts;
+    private final DeliveryContents deliveryContents;
 
     @Inject
     ShippingDeliveries(
-            LabelLookup labels, DeliveryCustomers customers, RecordingMovements movements, RouteReceipts receipts) {
+            LabelLookup labels,
+            DeliveryCustomers customers,
+            RecordingMovements movements,
+            RouteReceipts receipts,
+            DeliveryContents deliveryContents) {
+        this.deliveryContents = deliveryContents;
         this.labels = labels;
         this.customers = customers;
         this.movements = movements;
@@ -46,11 +52,11 @@ class ShippingDeliveries {
     }
 
     RouteReceipt ship(Route route, RouteDocument document, TradeDocument.Delivery delivery) {
-        List<String> meant =
-                delivery.goods().stream().filter(LabelLookup::isMeant).toList();
+        DeliveryContents.Contents contents = deliveryContents.of(delivery);
+        List<String> meant = contents.labels();
         if (meant.isEmpty()) {
             return receipts.issue(
-                    route, document, DocumentOutcome.of(DocumentOutcome.State.SKIPPED, 0, leftOut(delivery)));
+                    route, document, DocumentOutcome.of(DocumentOutcome.State.SKIPPED, 0, contents.leftOut()));
         }
         if (meant.size() > Selection.Codes.CODES_MAX) {
             return receipts.issue(
@@ -70,15 +76,15 @@ class ShippingDeliveries {
         List<RouteFault> faults = new ArrayList<>(goods.faults());
         int items =
                 goods.found().stream().mapToInt(LabelLookup.FoundLabel::items).sum();
-        if (faults.isEmpty() && delivery.pieces() > 0 && delivery.pieces() != items) {
-            faults.add(RouteFault.of("routes.pieces", delivery.pieces(), items));
+        if (faults.isEmpty() && contents.pieces() > 0 && contents.pieces() != items) {
+            faults.add(RouteFault.of("routes.pieces", contents.pieces(), items));
         }
         if (receivers.containsValue("")) {
             faults.addFirst(RouteFault.of("routes.no-partner")
                     .about(String.join(" / ", new LinkedHashSet<>(delivery.customer()))));
         }
         return faults.isEmpty()
-                ? record(route, document, delivery, goods, receivers)
+                ? record(route, document, delivery, goods, receivers, contents.leftOut())
                 : receipts.issue(route, document, DocumentOutcome.failed(faults));
     }
 
@@ -87,7 +93,8 @@ class ShippingDeliveries {
             RouteDocument document,
             TradeDocument.Delivery delivery,
             LabelLookup.FoundLabels goods,
-            Map<OrganisationId, String> receivers) {
+            Map<OrganisationId, String> receivers,
+            List<RouteFault> leftOut) {
         Optional<PlaceInput> where =
                 Areas.readForChain(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
         DespatchAdvice advice = DespatchAdvice.of(delivery.order(), delivery.number());
@@ -103,10 +110,10 @@ class ShippingDeliveries {
         }
         return movements.record(
                 checked,
-                (session, write) -> receipts.issue(session, route, document, () -> outcome(write.get(), delivery)));
+                (session, write) -> receipts.issue(session, route, document, () -> outcome(write.get(), leftOut)));
     }
 
-    private static DocumentOutcome outcome(Recorded recorded, TradeDocument.Delivery delivery) {
+    private static DocumentOutcome outcome(Recorded recorded, List<RouteFault> leftOut) {
         return switch (recorded) {
             case Recorded.Waiting waiting ->
                 new DocumentOutcome(
@@ -114,16 +121,8 @@ class ShippingDeliveries {
                         waiting.items(),
                         waiting.outboxIds(),
                         "",
-                        RouteFault.withFindings(leftOut(delivery), waiting.findings()));
+                        RouteFault.withFindings(leftOut, waiting.findings()));
             case Recorded.NotRecorded not -> DocumentOutcome.failed(LabelLookup.faults(not));
         };
-    }
-
-    private static List<RouteFault> leftOut(TradeDocument.Delivery delivery) {
-        return delivery.goods().stream()
-                .filter(text -> !LabelLookup.isMeant(text))
-                .distinct()
-                .map(text -> RouteFault.of("routes.no-label").about(text))
-                .toList();
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A delivery in the JSON of its receipt.
  *
  * @param values left out when there are none, as in receipts of earlier versions, because a repeated delivery is known by this text
+ * @param units left out in the same way
  */
 public record StoredDelivery(
         String id,
@@ -18,7 +19,8 @@ public record StoredDelivery(
         List<String> customer,
         List<String> goods,
         int pieces,
-        @Nullable Map<String, String> values) {
+        @Nullable Map<String, String> values,
+        @Nullable List<TradeDocument.HandlingUnit> units) {
 
     static StoredDelivery of(TradeDocument.Delivery one) {
         return new StoredDelivery(
@@ -28,11 +30,19 @@ public record StoredDelivery(
                 one.customer(),
                 one.goods(),
                 one.pieces(),
-                one.values().isEmpty() ? null : new TreeMap<>(one.values()));
+                one.values().isEmpty() ? null : new TreeMap<>(one.values()),
+                one.units().isEmpty() ? null : one.units());
     }
 
     TradeDocument.Delivery delivery() {
         return new TradeDocument.Delivery(
-                id, number, order, customer, goods, pieces, values == null ? Map.of() : values);
+                id,
+                number,
+                order,
+                customer,
+                goods,
+                pieces,
+                values == null ? Map.of() : values,
+                units == null ? List.of() : units);
     }
 }

@@ -7,11 +7,11 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.SkuContent;
+import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.spi.connector.TradeDocument;
@@ -26,20 +26,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Puts a shop's orders on the packing list, and follows their changes until they are packed. */
 @ApplicationScoped
 public class TakingOrders {
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
-    private final Catalogue catalogue;
+    private final ProductLookup productLookup;
     private final RouteReceipts receipts;
 
     @Inject
-    TakingOrders(UnitOfWork unitOfWork, Organisations organisations, Catalogue catalogue, RouteReceipts receipts) {
+    TakingOrders(UnitOfWork unitOfWork, ProductLookup productLookup, RouteReceipts receipts) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
-        this.catalogue = catalogue;
+        this.productLookup = productLookup;
         this.receipts = receipts;
     }
 
@@ -66,7 +65,9 @@ public class TakingOrders {
                 order.number(),
                 new TradeDocument.Destination(country, region, ""),
                 order.lines(),
-                order.cancelled());
+                order.cancelled(),
+                order.closed(),
+                order.changedAt());
     }
 
     /** @param order {@linkplain #withRegionOnly with its region only} */
@@ -75,16 +76,20 @@ public class TakingOrders {
         List<RouteFault> leftOut = new ArrayList<>();
         for (TradeDocument.OrderLine line : order.lines()) {
             if (line.quantity() > 0) {
-                product(route, line)
-                        .ifPresentOrElse(
+                products(route, line)
+                        .forEach(found -> found.ifPresentOrElse(
                                 one -> byGtin.merge(one.gtin(), one, TakingOrders::sum),
                                 () -> leftOut.add(
-                                        RouteFault.of("routes.no-product").about(line.sku())));
+                                        RouteFault.of("routes.no-product").about(line.sku()))));
             }
         }
         List<ShopOrder.OrderedProduct> products = List.copyOf(byGtin.values());
         return unitOfWork.inOwnDatabase(session -> {
             new RouteRows(session).lock(route.id());
+            Optional<RouteReceipt> newer = newer(session, document, order);
+            if (newer.isPresent()) {
+                return newer.get();
+            }
             ShopOrderRows rows = new ShopOrderRows(session);
             Optional<ShopOrder> known = rows.find(document.id());
             DocumentOutcome outcome = judge(known, order, products, leftOut);
@@ -96,11 +101,33 @@ public class TakingOrders {
         });
     }
 
+    /** Keeps the order for the route's next run. It needs no user, because the route's key may have ended. */
+    public RouteReceipt queue(
+            OrganisationId organisation, Route route, RouteDocument document, TradeDocument.Order order) {
+        return unitOfWork.inDatabaseOf(organisation, session -> {
+            new RouteRows(session).lock(route.id());
+            return newer(session, document, order).orElseGet(() -> receipts.queue(session, route, document));
+        });
+    }
+
+    /** The receipt of a later version of this order, which has overtaken it. */
+    private Optional<RouteReceipt> newer(Session session, RouteDocument document, TradeDocument.Order order) {
+        return receipts.find(session, document.id())
+                .filter(receipt -> !receipt.document().content().isEmpty()
+                        && StoredOrder.read(receipt.document().content())
+                                .changedAt()
+                                .isAfter(order.changedAt()));
+    }
+
     private static DocumentOutcome judge(
             Optional<ShopOrder> known,
             TradeDocument.Order order,
             List<ShopOrder.OrderedProduct> products,
             List<RouteFault> leftOut) {
+        // an order that is on the list stays there, because shops call it fulfilled once its shipping label is bought
+        if (known.isEmpty() && order.closed()) {
+            return DocumentOutcome.of(DocumentOutcome.State.SKIPPED, 0, List.of(RouteFault.of("routes.order-closed")));
+        }
         long items =
                 products.stream().mapToLong(ShopOrder.OrderedProduct::quantity).sum();
         if (items > ShopOrder.ITEMS_MAX) {
@@ -128,12 +155,20 @@ public class TakingOrders {
                 one.gtin(), one.name(), Math.clamp((long) one.quantity() + more.quantity(), 0, Integer.MAX_VALUE));
     }
 
-    private Optional<ShopOrder.OrderedProduct> product(Route route, TradeDocument.OrderLine line) {
-        return Gtin.read(route.translate("products", line.sku()))
-                .flatMap(gtin -> organisations.parties(unitOfWork.user().organisation()).stream()
-                        .flatMap(party -> catalogue.withGtin(party.tenant(), gtin.value()).stream())
-                        .findFirst())
-                .map(product -> new ShopOrder.OrderedProduct(product.gtin(), product.name(), line.quantity()));
+    /** One for each product of a set; empty where it is unknown. */
+    private Stream<Optional<ShopOrder.OrderedProduct>> products(Route route, TradeDocument.OrderLine line) {
+        String listed = route.translate("products", line.sku());
+        return listed.equals(line.sku())
+                ? Stream.of(product(line.sku(), line.quantity()))
+                : SkuContent.read(listed).stream()
+                        .map(content -> product(content.gtin().value(), (long) content.items() * line.quantity()));
+    }
+
+    private Optional<ShopOrder.OrderedProduct> product(String number, long items) {
+        return productLookup
+                .find(number)
+                .map(product -> new ShopOrder.OrderedProduct(
+                        product.gtin(), product.name(), Math.clamp(items, 0, Integer.MAX_VALUE)));
     }
 
     @Produces

@@ -13,6 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ import java.util.Optional;
 @ApplicationScoped
 class HookCallers {
     private static final String SECRET_HEADER = "x-jitrace-secret";
+    private static final String BASIC = "Basic ";
 
     private final Organisations organisations;
     private final Databases databases;
@@ -57,7 +59,23 @@ class HookCallers {
         String secret = route.setting("hook-secret");
         return !secret.isEmpty()
                 && MessageDigest.isEqual(
-                        headers.getOrDefault(SECRET_HEADER, "").getBytes(StandardCharsets.UTF_8),
+                        headers.getOrDefault(SECRET_HEADER, basicPassword(headers))
+                                .getBytes(StandardCharsets.UTF_8),
                         secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** For senders that cannot add a header (RFC 7617); "" if there is none. */
+    private static String basicPassword(Map<String, String> headers) {
+        String sent = headers.getOrDefault("authorization", "");
+        if (!sent.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            return "";
+        }
+        try {
+            String login = new String(
+                    Base64.getDecoder().decode(sent.substring(BASIC.length()).strip()), StandardCharsets.UTF_8);
+            return login.substring(login.indexOf(':') + 1);
+        } catch (IllegalArgumentException notBase64) {
+            return "";
+        }
     }
 }

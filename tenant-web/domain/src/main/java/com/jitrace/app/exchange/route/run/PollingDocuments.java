@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.PollConnector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Instant;
 
 /** Reads one page of another system's new documents. The progress moves after they have their receipts. */
 @ApplicationScoped
@@ -29,11 +28,7 @@ class PollingDocuments {
     boolean poll(Route route) {
         PollProgress progress = PollProgress.of(route);
         long askedAt = unitOfWork.now();
-        PollConnector.PollPage page = requests.converse(
-                route,
-                PollConnector.class,
-                (connector, settings) ->
-                        connector.poll(Instant.ofEpochMilli(progress.since()), progress.offset(), settings));
+        PollConnector.PollPage page = requests.converse(route, PollConnector.class, progress::nextPage);
         page.documents().forEach(document -> documents.take(route, document, ""));
         PollProgress next = progress.after(page, askedAt);
         return unitOfWork.inOwnDatabase(session -> {

@@ -47,10 +47,28 @@ public class ReceivingHooks {
     public Outcome receive(OrganisationId organisation, String routeId, Map<String, String> headers, byte[] body) {
         try {
             return callers.route(organisation, routeId, headers, body)
-                    .<Outcome>map(route -> route.state().paused()
-                            ? new NotNow(RouteFault.of("routes.paused"))
-                            : context.run(organisation, route, kind -> take(route, kind, headers, body)))
+                    .map(route -> takeOrQueue(organisation, route, headers, body))
                     .orElseGet(UnknownCaller::new);
+        } catch (RouteFailure e) {
+            return new NotNow(e.fault());
+        }
+    }
+
+    private Outcome takeOrQueue(OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+        Outcome outcome = tryNow(organisation, route, headers, body);
+        // a shop that is refused for some hours gives up the message, and may end its subscription
+        return outcome instanceof NotNow && callers.signsItself(route)
+                ? intake.queueSigned(organisation, route, headers, body)
+                        .<Outcome>map(Taken::new)
+                        .orElse(outcome)
+                : outcome;
+    }
+
+    private Outcome tryNow(OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+        try {
+            return route.state().paused()
+                    ? new NotNow(RouteFault.of("routes.paused"))
+                    : context.run(organisation, route, kind -> take(route, kind, headers, body));
         } catch (RouteFailure e) {
             return new NotNow(e.fault());
         }

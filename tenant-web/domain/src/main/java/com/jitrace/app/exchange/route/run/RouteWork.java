@@ -47,7 +47,7 @@ class RouteWork {
         long linksAt = kind.work() == RouteKind.Work.ORDERS ? links.run(route) : Chore.NEVER;
         boolean filesWait = (route.place() == RoutePlace.FOLDER || route.place() == RoutePlace.SFTP)
                 && incoming.collect(route, kind);
-        more |= route.place() == RoutePlace.HTTP && polling.poll(route);
+        more |= route.polls() && polling.poll(route);
         long now = clock.millis();
         if (more || linksAt <= now) {
             return now;

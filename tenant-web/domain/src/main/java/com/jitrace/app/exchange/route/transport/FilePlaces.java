@@ -12,6 +12,8 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Opens the folders of a route for the time of one piece of work. */
 @ApplicationScoped
@@ -20,6 +22,9 @@ public class FilePlaces {
     public interface FileWork<T> {
         T run(RouteFiles files) throws IOException;
     }
+
+    /** By route. Servers lock out clients that often leave before they sign in, so a host key's type is searched for only once. */
+    private final Map<String, String> hostKeyTypes = new ConcurrentHashMap<>();
 
     private final RouteFolders folders;
     private final OutboundGuard guard;
@@ -38,8 +43,10 @@ public class FilePlaces {
                 return work.run(new RouteFiles(
                         Files.createDirectories(folders.of(user.required().organisation(), route.id()))));
             }
-            try (SftpConnection connection = new SftpConnection(route)) {
-                return work.run(new RouteFiles(connection.connect(guard)));
+            try (SftpConnection connection = new SftpConnection(route, hostKeyTypes.getOrDefault(route.id(), ""))) {
+                RouteFiles files = new RouteFiles(connection.connect(guard));
+                hostKeyTypes.put(route.id(), connection.keyType());
+                return work.run(files);
             }
         } catch (OutboundFailure e) {
             throw new RouteFailure(e.reason().textKey());

@@ -13,8 +13,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.session.ClientSession;
@@ -34,9 +38,15 @@ final class SftpConnection implements AutoCloseable {
 
     private final SshClient client = SshClient.setUpDefaultClient();
     private final Route route;
-    private volatile String shownKey = "";
 
-    SftpConnection(Route route) {
+    /** The fingerprints that the server has shown, by their key types. */
+    private final Map<String, String> shownKeys = new ConcurrentSkipListMap<>();
+
+    private volatile String keyType;
+
+    /** @param keyType of the host key that is asked for first, or "" */
+    SftpConnection(Route route, String keyType) {
+        this.keyType = keyType;
         this.route = route;
     }
 
@@ -45,16 +55,47 @@ final class SftpConnection implements AutoCloseable {
         SftpAddress address = SftpAddress.read(route.setting("sftp-address")).orElseThrow();
         InetSocketAddress checked = guard.checkedAddress(address.host(), address.port());
         start();
-        // as digits, because the library would resolve a name again
-        ClientSession session = client.connect(
-                        address.user(), checked.getAddress().getHostAddress(), checked.getPort())
-                .verify(CONNECT_TIMEOUT)
-                .getSession();
-        signIn(session);
+        ClientSession session = open(address.user(), checked);
         return SftpClientFactory.instance()
                 .createSftpFileSystem(session)
                 .getDefaultDir()
                 .resolve(address.folder());
+    }
+
+    /** That of the route's host key, once it is connected. */
+    String keyType() {
+        return keyType;
+    }
+
+    /** A server has a key of each type and shows one for a connection, so each is asked for until one has the route's fingerprint. */
+    private ClientSession open(String user, InetSocketAddress server) throws IOException {
+        int shownBefore;
+        do {
+            shownBefore = shownKeys.size();
+            client.setSignatureFactories(client.getSignatureFactories().stream()
+                    .sorted(Comparator.comparingInt(
+                            algorithm -> rank(KeyUtils.getCanonicalKeyType(algorithm.getName()))))
+                    .toList());
+            // as digits, because the library would resolve a name again
+            ClientSession session = client.connect(user, server.getAddress().getHostAddress(), server.getPort())
+                    .verify(CONNECT_TIMEOUT)
+                    .getSession();
+            if (signIn(session)) {
+                return session;
+            }
+        } while (shownKeys.size() > shownBefore);
+        throw new RouteFailure(
+                "routes.host-key",
+                shownKeys.entrySet().stream()
+                        .map(key -> key.getValue() + " (" + key.getKey() + ")")
+                        .collect(Collectors.joining(", ")));
+    }
+
+    private int rank(String type) {
+        if (shownKeys.containsKey(type)) {
+            return 2;
+        }
+        return type.equals(keyType) ? 0 : 1;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the timer ends with the client
@@ -63,8 +104,10 @@ final class SftpConnection implements AutoCloseable {
         client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
         client.setServerKeyVerifier((session, server, key) -> {
-            shownKey = KeyUtils.getFingerPrint(key);
-            return isExpectedServer();
+            String fingerprint = KeyUtils.getFingerPrint(key);
+            keyType = KeyUtils.getKeyType(key);
+            shownKeys.put(keyType, fingerprint);
+            return fingerprint.equals(route.setting("sftp-host-key"));
         });
         CoreModuleProperties.NIO_WORKERS.set(client, 1);
         CoreModuleProperties.IDLE_TIMEOUT.set(client, IDLE_TIMEOUT);
@@ -72,11 +115,8 @@ final class SftpConnection implements AutoCloseable {
         client.getScheduledExecutorService().schedule(() -> client.close(true), OPEN_MAX.toSeconds(), TimeUnit.SECONDS);
     }
 
-    private boolean isExpectedServer() {
-        return shownKey.equals(route.setting("sftp-host-key"));
-    }
-
-    private void signIn(ClientSession session) throws IOException {
+    /** False if the server showed another key. */
+    private boolean signIn(ClientSession session) throws IOException {
         if (route.setting("sftp-private-key").isEmpty()) {
             session.addPasswordIdentity(route.setting("sftp-password"));
         } else {
@@ -84,13 +124,15 @@ final class SftpConnection implements AutoCloseable {
         }
         try {
             session.auth().verify(CONNECT_TIMEOUT);
+            return true;
         } catch (IOException e) {
-            if (shownKey.isEmpty()) {
+            if (shownKeys.isEmpty()) {
                 throw e;
             }
-            throw isExpectedServer()
-                    ? new RouteFailure("routes.sign-in-refused")
-                    : new RouteFailure("routes.host-key", shownKey);
+            if (shownKeys.containsValue(route.setting("sftp-host-key"))) {
+                throw new RouteFailure("routes.sign-in-refused");
+            }
+            return false;
         }
     }
 

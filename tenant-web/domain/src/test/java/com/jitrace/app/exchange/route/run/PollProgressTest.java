@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class PollProgressTest {
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
-    private static final PollProgress FIRST = new PollProgress("1970-01-01", 0, 0, 0, 0);
+    private static final PollProgress FIRST = new PollProgress("1970-01-01", 0, 0, 0, 0, null);
 
     private static PollConnector.PollPage page(long newestMinute, boolean more) {
         return new PollConnector.PollPage(List.of(), 20, Instant.ofEpochMilli(newestMinute * MINUTE), more);
@@ -26,7 +26,7 @@ class PollProgressTest {
         PollProgress halfway = FIRST.after(page(60, true), 100 * MINUTE);
         assertThat(halfway.since()).isZero();
         assertThat(halfway.after(page(900, false), 901 * MINUTE))
-                .isEqualTo(new PollProgress("1970-01-01", 90 * MINUTE, 0, 0, 0));
+                .isEqualTo(new PollProgress("1970-01-01", 90 * MINUTE, 0, 0, 0, null));
     }
 
     @Test

@@ -37,6 +37,7 @@ public class HooksResource {
         "application/ld+json",
         "application/xml",
         "text/xml",
+        "application/x-sap.idoc",
         "text/csv",
         "application/octet-stream",
         Requests.WORKBOOK
@@ -45,7 +46,7 @@ public class HooksResource {
             operationId = "callHook",
             summary = "Post a file or a message to a route",
             description =
-                    "With the header X-JiTrace-Secret, or the sender's own signature. Each document gets a receipt, which may say FAILED.")
+                    "With the secret in the header X-JiTrace-Secret or as a Basic password, or the sender's own signature. Each document gets a receipt, which may say FAILED.")
     @APIResponseSchema(value = RouteReceiptAnswer[].class, responseCode = "200")
     public Response call(
             @PathParam("organisation") String organisation,

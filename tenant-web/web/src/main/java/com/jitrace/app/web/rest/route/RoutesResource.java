@@ -131,7 +131,7 @@ public class RoutesResource {
                         not.faults().stream()
                                 .map(fault -> Answers.Fault.of(
                                         fault.field(),
-                                        fault.why().key(),
+                                        fault.code(),
                                         fault.why().arguments().toArray()))
                                 .toList());
         };

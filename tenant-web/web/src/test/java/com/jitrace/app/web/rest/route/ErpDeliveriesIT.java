@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.testing.TestReceiver;
+import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +75,52 @@ class ErpDeliveriesIT {
             assertThat(route.summary())
                     .containsExactlyInAnyOrder("80012345 RECORDED 6 []", "80012345 FAILED 0 [routes.delivery-changed]");
         }
+    }
+
+    @Test
+    void casesOnAPalletThatOnlySapKnowsAreShippedAndGoodsWithoutCodesAreLeftOut() {
+        Batch wine = BRAND.released(PRODUCT, 6);
+        String sscc = Sscc.withCheck("34012345000084003").value();
+        String idoc = """
+                <DELVRY07><IDOC><EDI_DC40><SNDPRN>P01</SNDPRN></EDI_DC40><E1EDL20><VBELN>81</VBELN>
+                <E1ADRM1><PARTNER_Q>WE</PARTNER_Q><NAME1>%1$s</NAME1></E1ADRM1>
+                <E1EDL24><POSNR>000010</POSNR><EAN11>%2$s</EAN11><LFIMG>6.000</LFIMG><VRKME>PCE</VRKME></E1EDL24>
+                <E1EDL24><POSNR>000020</POSNR><MATNR>CORKSCREW</MATNR><LFIMG>40.000</LFIMG><VRKME>PCE</VRKME></E1EDL24>
+                <E1EDL37><EXIDV>00000000001000004711</EXIDV><E1EDL44><VELIN>3</VELIN><EXIDV>00%3$s</EXIDV></E1EDL44></E1EDL37>
+                <E1EDL37><EXIDV>00%3$s</EXIDV>
+                <E1EDL44><VELIN>1</VELIN><POSNR>000010</POSNR><VEMNG>6.000</VEMNG><VEMEH>PCE</VEMEH></E1EDL44></E1EDL37>
+                <E1EDL37><EXIDV>00340123450000000017</EXIDV>
+                <E1EDL44><VELIN>1</VELIN><POSNR>000020</POSNR><VEMNG>40.000</VEMNG><VEMEH>PCE</VEMEH></E1EDL44></E1EDL37>
+                </E1EDL20></IDOC></DELVRY07>""".formatted(MERCHANT.organisation.name(), wine.gtin(), sscc);
+        try (TestRoute route = TestRoute.of(
+                BRAND.admin,
+                "sap-idoc",
+                "HOOK",
+                Body.of("hook-secret", TestRoute.SECRET).and("piece-unit", "PCE"))) {
+            assertThat(byAdapter(route, "wrong", idoc).problem(404)).isEqualTo("NO_HOOK");
+            String receipt = byAdapter(route, TestRoute.SECRET, idoc)
+                    .expect(200)
+                    .rows()
+                    .getFirst()
+                    .getString("id");
+            assertThat(route.summary()).containsExactly("81 FAILED 0 [routes.unknown-label]");
+
+            BRAND.admin.record("packings", wine.all().and("sscc", sscc));
+            BRAND.admin.send("POST", "routes/receipts/" + receipt + "/retries").expect(204);
+            route.runToEnd();
+            assertThat(route.summary()).containsExactly("81 RECORDED 6 [routes.unit-without-codes]");
+            assertThat(wine.acts(5)).containsOnlyOnce("ship");
+        }
+    }
+
+    private static Reply byAdapter(TestRoute route, String password, String idoc) {
+        return ApiClient.VISITOR
+                .with(
+                        "Authorization",
+                        "Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString(("sap:" + password).getBytes(StandardCharsets.UTF_8)))
+                .send("POST", route.read().getString("address"), "application/x-sap.idoc", idoc);
     }
 
     @Test

@@ -35,16 +35,18 @@ class SftpRoutesIT {
     private final SshServer server = SshServer.setUpDefaultServer();
     private final List<String> passwords = new CopyOnWriteArrayList<>();
     private final KeyPair hostKey;
+    private final KeyPair otherHostKey;
     private final KeyPair userKey;
 
     SftpRoutesIT() throws GeneralSecurityException {
         hostKey = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
+        otherHostKey = KeyUtils.generateKeyPair(KeyPairProvider.ECDSA_SHA2_NISTP256, 256);
         userKey = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
     }
 
     private Body serve(Path home) throws IOException {
         server.setHost("127.0.0.1");
-        server.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
+        server.setKeyPairProvider(KeyPairProvider.wrap(otherHostKey, hostKey));
         server.setPasswordAuthenticator(
                 (user, password, session) -> passwords.add(password) && password.equals("right"));
         server.setPublickeyAuthenticator((user, key, session) -> KeyUtils.compareKeys(key, userKey.getPublic()));

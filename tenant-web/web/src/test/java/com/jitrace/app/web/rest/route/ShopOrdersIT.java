@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -122,6 +123,83 @@ class ShopOrdersIT {
         }
     }
 
+    @Test
+    void oldOrdersAndLateMessagesLeaveThePackingListAlone() throws GeneralSecurityException {
+        try (TestRoute route = route(BRAND.admin)) {
+            placed(route, order(MUNICH).and("id", 1).and("fulfillment_status", "fulfilled"));
+            placed(route, order(MUNICH).and("id", 2).and("closed_at", "2025-03-02T10:00:00Z"));
+            placed(route, order(MUNICH).and("id", 3).and("test", true));
+            assertThat(route.summary()).hasSize(3).containsOnly("#1001 SKIPPED 0 [routes.order-closed]");
+            placed(route, order(MUNICH).and("id", 4).and("financial_status", "voided"));
+            assertThat(toPack(route)).isEmpty();
+
+            placed(route, version("10:05:00-05:00", "RIES-6", 2));
+            placed(route, version("10:00:00-05:00", "RIES-6", 1));
+            assertThat(toPack(route)).containsExactly(12);
+            placed(route, version("10:09:00-05:00", "GIFT", 1).and("fulfillment_status", "fulfilled"));
+            assertThat(toPack(route)).containsExactly(3);
+        }
+    }
+
+    @Test
+    void ordersWaitWhileTheRouteIsPausedOrItsKeyHasEnded() throws GeneralSecurityException {
+        BRAND.admin
+                .post("products", Body.of("gtin", wine.gtin()).and("sku", "OF-CATALOGUE"))
+                .expect(200);
+        try (TestRoute route = route(BRAND.admin)) {
+            BRAND.admin.send("POST", "routes/" + route.id() + "/pauses").expect(204);
+            placed(route, version("10:05:00Z", "OF-CATALOGUE", 2));
+            placed(route, version("10:00:00Z", "OF-CATALOGUE", 1));
+            assertThat(toPack(route)).isEmpty();
+            route.run();
+            assertThat(toPack(route)).containsExactly(2);
+
+            BRAND.admin.send("DELETE", "people/keys/" + route.read().getString("key"));
+            placed(route, version("10:06:00Z", "OF-CATALOGUE", 3));
+            assertThat(route.run()).containsExactly("routes.key-ended");
+            assertThat(route.summary()).containsExactly("#1001 QUEUED 0 []");
+            assertThat(toPack(route)).containsExactly(2);
+        }
+    }
+
+    @Test
+    void anAppFetchesItsTokensAndTheOrdersThatTheHookMissed() {
+        MockShopify store = new MockShopify(wine.gtin());
+        shopify.answerBy(exchange -> store.answer(exchange, shopify.take().getLast()));
+        Body app = Body.of("address", shopify.url()).and("client-id", "app").and("since", "2026-01-01");
+        assertThat(BRAND.admin
+                        .post("routes", TestRoute.form("shopify", "HOOK", app))
+                        .faults())
+                .containsExactly("fault.shopify-access");
+        try (TestRoute route =
+                TestRoute.of(BRAND.admin, "shopify", "HOOK", app.and("client-secret", TestRoute.SECRET))) {
+            route.runToEnd();
+            assertThat(route.summary())
+                    .containsExactlyInAnyOrder("#2001 SKIPPED 0 [routes.order-closed]", "#2002 ACCEPTED 2 []");
+
+            store.expireToken();
+            String order = "shop-orders/"
+                    + BRAND.user.list("shop-orders?number=2002").getFirst().getString("id");
+            BRAND.user.post(order + "/scans", two()).expect(202);
+            route.runToEnd();
+            assertThat(BRAND.user.read(order).getString("state")).isEqualTo("LINKED");
+        }
+    }
+
+    private Body version(String time, String sku, int quantity) {
+        return order(MUNICH)
+                .and("updated_at", "2027-01-15T" + time)
+                .and("line_items", List.of(Body.of("sku", sku).and("quantity", quantity)));
+    }
+
+    private static List<Integer> toPack(TestRoute route) {
+        return BRAND.user.list("shop-orders").stream()
+                .filter(order -> order.getString("route").equals(route.id()))
+                .flatMap(order -> Reply.rows(order, "products").stream())
+                .map(product -> product.getInt("quantity"))
+                .toList();
+    }
+
     private Body two() {
         return Body.codes(wine.code(0), wine.code(1));
     }
@@ -139,7 +217,9 @@ class ShopOrdersIT {
                 Body.of("address", shopify.url())
                         .and("signing-secret", TestRoute.SECRET)
                         .and("access-token", "token")
-                        .and("products", "RIES-75 = " + wine.gtin()));
+                        .and(
+                                "products",
+                                "RIES-75 = %1$s\nRIES-6 = 6 x %1$s\nGIFT = 2× %1$s + %1$s".formatted(wine.gtin())));
     }
 
     private Body order(Body address) {

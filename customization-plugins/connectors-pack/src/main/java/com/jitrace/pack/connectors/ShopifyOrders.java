@@ -1,0 +1,88 @@
+package com.jitrace.pack.connectors;
+
+import com.jitrace.spi.connector.Conversation;
+import com.jitrace.spi.connector.PollConnector.PollPage;
+import com.jitrace.spi.connector.TradeDocument;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads the orders that have changed from Shopify's Admin API. */
+record ShopifyOrders(ShopifyAdminApi api) {
+    /** A query may cost 1,000 points, and each line that it could return costs up to one. */
+    private static final String ORDERS = """
+            query ($filter: String!, $after: String) {
+              orders(first: 8, after: $after, query: $filter, sortKey: ID) {
+                pageInfo { hasNextPage endCursor }
+                nodes {
+                  id legacyResourceId name updatedAt cancelledAt closed test displayFinancialStatus displayFulfillmentStatus
+                  shippingAddress { countryCodeV2 province city }
+                  lineItems(first: 100) { pageInfo { hasNextPage endCursor } nodes { sku currentQuantity } }
+                }
+              }
+            }""";
+
+    private static final String MORE_LINES = """
+            query ($id: ID!, $after: String!) {
+              order(id: $id) {
+                lineItems(first: 250, after: $after) { pageInfo { hasNextPage endCursor } nodes { sku currentQuantity } }
+              }
+            }""";
+
+    Conversation<PollPage> page(Instant since, String cursor) {
+        String filter = "updated_at:>='" + since.truncatedTo(ChronoUnit.SECONDS) + "'";
+        return api.ask(ORDERS, cursor.isEmpty() ? Map.of("filter", filter) : Map.of("filter", filter, "after", cursor))
+                .then(data -> read(data.required("orders")));
+    }
+
+    private Conversation<PollPage> read(JsonPart page) {
+        List<JsonPart> rows = page.required("nodes").list();
+        Conversation<List<TradeDocument>> orders = new Conversation.Done<>(List.of());
+        for (JsonPart row : rows) {
+            orders = orders.then(earlier -> lines(row.text("id"), row.required("lineItems"))
+                    .map(lines -> Stream.concat(earlier.stream(), Stream.of(order(row, lines)))
+                            .toList()));
+        }
+        Instant newest = rows.stream()
+                .map(row -> row.time("updatedAt"))
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+        return orders.map(
+                all -> new PollPage(all, rows.size(), newest, !next(page).isEmpty(), next(page)));
+    }
+
+    private Conversation<List<JsonPart>> lines(String order, JsonPart page) {
+        List<JsonPart> lines = page.required("nodes").list();
+        return next(page).isEmpty()
+                ? new Conversation.Done<>(lines)
+                : api.ask(MORE_LINES, Map.of("id", order, "after", next(page)))
+                        .then(data -> lines(order, data.required("order").required("lineItems")))
+                        .map(rest ->
+                                Stream.concat(lines.stream(), rest.stream()).toList());
+    }
+
+    /** "" after the last page. */
+    private static String next(JsonPart page) {
+        return page.at("pageInfo").isTrue("hasNextPage") ? page.at("pageInfo").text("endCursor") : "";
+    }
+
+    private static TradeDocument order(JsonPart row, List<JsonPart> lines) {
+        JsonPart address = row.at("shippingAddress");
+        return new TradeDocument.Order(
+                row.required("legacyResourceId").text(),
+                row.text("name"),
+                new TradeDocument.Destination(
+                        address.text("countryCodeV2"), address.text("province"), address.text("city")),
+                lines.stream()
+                        .map(line -> new TradeDocument.OrderLine(line.text("sku"), line.whole("currentQuantity")))
+                        .toList(),
+                row.has("cancelledAt") || row.text("displayFinancialStatus").equals("VOIDED"),
+                row.isTrue("closed")
+                        || row.isTrue("test")
+                        || row.text("displayFulfillmentStatus").equals("FULFILLED"),
+                row.time("updatedAt"));
+    }
+}
