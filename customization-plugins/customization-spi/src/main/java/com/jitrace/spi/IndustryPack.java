@@ -99,6 +99,11 @@ public interface IndustryPack {
         return List.of();
     }
 
+    /** Whether the law wants a QR code on the industry's products. A label with another symbol then gets a warning. */
+    default boolean requiresQrCode() {
+        return false;
+    }
+
     /** Tables that the brand can export; {@link #reportRows} fills them. */
     default List<Report> reports() {
         return List.of();

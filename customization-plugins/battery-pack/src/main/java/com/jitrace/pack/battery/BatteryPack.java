@@ -205,4 +205,10 @@ public class BatteryPack implements IndustryPack {
     public List<Example> examples() {
         return List.of(ExampleBattery.PRODUCT);
     }
+
+    /** Regulation (EU) 2023/1542, Article 77(3). */
+    @Override
+    public boolean requiresQrCode() {
+        return true;
+    }
 }

@@ -176,7 +176,8 @@ final class BatteryPassport {
             annex("1(o)", number("resistance").in(OHM), SPECS + "hasInitialInternalResistance.value")
                     .neededBy(ALL)
                     .alsoAt("initialInternalResistanceOfBatteryCellAndPack"),
-            annex("1(o)", number("cell-resistance").in(OHM), SPECS + "hasInitialCellResistance.value"),
+            annex("1(o)", number("cell-resistance").in(OHM), SPECS + "hasInitialCellResistance.value")
+                    .neededBy(ALL),
             annex("1(p)", number("c-rate"), SPECS + "cRateLifeCycleTest")
                     .neededBy(VEHICLES)
                     .alsoAt("cRateOfRelevantCycleLifeTest"));

@@ -135,6 +135,11 @@ public class PackCalls {
                         .toList());
     }
 
+    public boolean requiresQrCode(PackItem item) {
+        return packs.call(item.pack(), "requiresQrCode", limit, IndustryPack::requiresQrCode)
+                .orElse(false);
+    }
+
     /** The rows for the item's newest step; empty when the pack fails. */
     public Optional<List<List<String>>> reportRows(PackItem item, Report report, Report.Goods goods, Locale language) {
         return packs.call(

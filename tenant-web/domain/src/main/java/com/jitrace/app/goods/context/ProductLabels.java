@@ -42,6 +42,10 @@ public class ProductLabels {
         this.clock = clock;
     }
 
+    public boolean requiresQrCode(OrganisationId brand, String gtin) {
+        return items(brand, gtin).stream().anyMatch(calls::requiresQrCode);
+    }
+
     /** In Chinese for a GTIN from GS1 China, else in English; empty when a pack fails. */
     public Optional<List<String>> printedLines(OrganisationId brand, String gtin) {
         Language language = OF_GS1_CHINA.matcher(gtin).matches() ? Language.CHINESE : Language.ENGLISH;

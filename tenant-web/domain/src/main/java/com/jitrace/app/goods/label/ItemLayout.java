@@ -4,6 +4,7 @@ import com.jitrace.app.label.Barcode;
 import com.jitrace.app.label.Figure;
 import com.jitrace.app.label.SvgLabel;
 import com.jitrace.app.label.Typesetter;
+import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +14,12 @@ import java.util.Optional;
  *
  * @param common what is the same on each label
  * @param symbol that of {@link LabelItem#SAMPLE}
+ * @param number has the second half of the code on a narrow label
  */
 record ItemLayout(
         LabelDesign design,
         LabelFacts facts,
+        LabelFit fit,
         List<Figure> common,
         Figure.Symbol symbol,
         LabelColumn.Slot serial,
@@ -26,13 +29,37 @@ record ItemLayout(
     List<Figure> figures(LabelItem item, Typesetter typesetter) {
         Barcode barcode = symbol.barcode() instanceof Barcode.Gs1Matrix sample
                 ? new Barcode.Gs1Matrix(facts.elements(item.code()), sample.side())
-                : new Barcode.Qr(facts.link(item.code()));
+                : new Barcode.Qr(facts.link(design.symbol(), item.code()));
+        List<String> lines = lines(item);
         List<Figure> figures = new ArrayList<>(List.of(
                 new Figure.Symbol(symbol.x(), symbol.y(), symbol.module(), barcode),
-                serial.fill("(21)" + item.code(), typesetter),
-                number.fill(item.ref() + " no. " + item.number(), typesetter)));
+                serial.fill(lines.getFirst(), typesetter),
+                number.fill(lines.getLast(), typesetter)));
         hiddenCode.ifPresent(slot -> figures.add(slot.fill(inGroups(item.hiddenCode()), typesetter)));
         return figures;
+    }
+
+    private List<String> lines(LabelItem item) {
+        String prefix = fit == LabelFit.BARE ? "" : "(21)";
+        int half = item.code().length() / 2;
+        return fit.splitsCode()
+                ? List.of(prefix + item.code().substring(0, half), item.code().substring(half))
+                : List.of(prefix + item.code(), item.ref() + " no. " + item.number());
+    }
+
+    /** What the brand should know before it prints. */
+    List<Sentence> warnings() {
+        List<Sentence> warnings = new ArrayList<>();
+        if (!design.symbol().meetsGs1Size(symbol.module())) {
+            warnings.add(Sentence.of("labels.below-retail", design.symbol().moduleMillimetresMin));
+        }
+        if (fit.splitsCode()) {
+            warnings.add(Sentence.of(fit == LabelFit.BARE ? "labels.bare" : "labels.no-number"));
+        }
+        if (fit == LabelFit.BARE && !facts.packLines().isEmpty()) {
+            warnings.add(Sentence.of("labels.lines-left-out", String.join("; ", facts.packLines())));
+        }
+        return warnings;
     }
 
     private static String inGroups(String code) {

@@ -27,7 +27,10 @@ public record LabelFacts(
         return Gs1Data.of("01", gtin).and(lot.elements()).and("21", code);
     }
 
-    String link(String code) {
+    String link(Symbology symbol, String code) {
+        if (symbol == Symbology.QR_SHORT) {
+            return base.value() + "/c/" + code;
+        }
         return base.value() + "/01/" + gtin + (LOT_IN_LINK.matcher(lot.name()).matches() ? "/10/" + lot.name() : "")
                 + "/21/" + code
                 + lot.dayElement()

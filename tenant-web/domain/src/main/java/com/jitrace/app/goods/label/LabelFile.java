@@ -57,7 +57,7 @@ record LabelFile(ItemLayout layout, Typesetter typesetter) {
                             String.valueOf(item.number()),
                             facts.gtin(),
                             item.code(),
-                            facts.link(item.code()),
+                            facts.link(layout.design().symbol(), item.code()),
                             facts.elements(item.code()).readable(),
                             facts.lot().name(),
                             LotDays.text(facts.lot().expires()),

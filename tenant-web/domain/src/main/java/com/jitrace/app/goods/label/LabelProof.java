@@ -3,7 +3,9 @@ package com.jitrace.app.goods.label;
 import com.jitrace.app.label.Gs1Data;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Sentence;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Whether a design can be printed for a product and lot, and how it looks. */
 public sealed interface LabelProof {
@@ -11,14 +13,28 @@ public sealed interface LabelProof {
     final class Printable implements LabelProof {
         private final ItemLayout layout;
         private final String svg;
+        private final List<Sentence> warnings;
 
-        private Printable(ItemLayout layout, Typesetter typesetter) {
+        private Printable(ItemLayout layout, String svg, List<Sentence> warnings) {
             this.layout = layout;
-            svg = layout.svg(LabelItem.SAMPLE, typesetter);
+            this.svg = svg;
+            this.warnings = warnings;
+        }
+
+        Printable with(Sentence warning) {
+            return new Printable(
+                    layout,
+                    svg,
+                    Stream.concat(warnings.stream(), Stream.of(warning)).toList());
         }
 
         ItemLayout layout() {
             return layout;
+        }
+
+        @Override
+        public List<Sentence> warnings() {
+            return warnings;
         }
 
         /** With a sample code. */
@@ -41,6 +57,11 @@ public sealed interface LabelProof {
         }
     }
 
+    /** What the brand should know before it prints. */
+    default List<Sentence> warnings() {
+        return List.of();
+    }
+
     static LabelProof of(LabelDesign design, LabelFacts facts) {
         try (Typesetter typesetter = new Typesetter()) {
             List<FieldFault> faults = design.faults(typesetter);
@@ -54,9 +75,9 @@ public sealed interface LabelProof {
                     && !typesetter.canPrint(facts.brand() + " " + facts.product())) {
                 return Unprintable.of("design", "labels.names-bad");
             }
-            return new LayoutSearch(design, facts, typesetter)
-                    .best()
-                    .<LabelProof>map(layout -> new Printable(layout, typesetter))
+            return LayoutSearch.best(design, facts, typesetter)
+                    .<LabelProof>map(layout ->
+                            new Printable(layout, layout.svg(LabelItem.SAMPLE, typesetter), layout.warnings()))
                     .orElseGet(() -> Unprintable.of("design", "labels.too-small"));
         }
     }

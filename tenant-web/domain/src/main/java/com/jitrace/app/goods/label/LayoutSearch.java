@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the layout with the largest symbol and letters that fit on a label. It shortens long names, and nothing else. */
+/** Finds the layout with the largest symbol and letters that fit on a label. It shortens long names, and gives up what its {@link LabelFit} allows. */
 final class LayoutSearch {
     private static final List<Double> LETTER_SIZES_MM = List.of(3.6, 3.2, 2.8, 2.5, 2.3, 2.1, 2.0, 1.8, 1.65, 1.5);
 
@@ -25,8 +25,7 @@ final class LayoutSearch {
     /** Symbol and text are in balance when a letter is as high as so many modules. */
     private static final double MODULES_PER_LETTER = 4;
 
-    /** The line of a usual serial; one with many wide letters is set smaller. */
-    private static final double SERIAL_EMS = 14.8;
+    private static final double THIN_MARGIN_MM = 0.4;
 
     private static final double HEADING_EMS_MIN = 7;
     private static final double HIDDEN_CODE_EMS = 3;
@@ -41,31 +40,42 @@ final class LayoutSearch {
 
     private final LabelDesign design;
     private final LabelFacts facts;
+    private final LabelFit fit;
     private final Typesetter typesetter;
     private final Barcode barcode;
     private final int sideModules;
     private final double border;
     private final double margin;
 
-    LayoutSearch(LabelDesign design, LabelFacts facts, Typesetter typesetter) {
+    private LayoutSearch(LabelDesign design, LabelFacts facts, LabelFit fit, Typesetter typesetter) {
+        this.fit = fit;
         this.design = design;
         this.facts = facts;
         this.typesetter = typesetter;
         String code = LabelItem.SAMPLE.code();
-        barcode = design.symbol() == Symbology.QR
-                ? new Barcode.Qr(facts.link(code))
+        barcode = design.symbol().isQr()
+                ? new Barcode.Qr(facts.link(design.symbol(), code))
                 : Barcode.Gs1Matrix.fitting(facts.elements(code));
         sideModules = barcode.widthModules();
-        border = design.has(LabelPart.CERTIFICATE) ? design.stock().marginMillimetres() : 0;
-        margin = design.stock().marginMillimetres() + (border > 0 ? BORDER_GAP_MM : 0);
+        double edge = fit != LabelFit.USUAL && design.stock() == LabelStock.ROLL
+                ? THIN_MARGIN_MM
+                : design.stock().marginMillimetres();
+        border = design.has(LabelPart.CERTIFICATE) && fit != LabelFit.BARE ? edge : 0;
+        margin = edge + (border > 0 ? BORDER_GAP_MM : 0);
     }
 
     /** Empty when the label is too small. */
-    Optional<ItemLayout> best() {
+    static Optional<ItemLayout> best(LabelDesign design, LabelFacts facts, Typesetter typesetter) {
+        return Stream.of(LabelFit.values())
+                .filter(fit -> fit.suits(design.symbol()))
+                .flatMap(fit -> new LayoutSearch(design, facts, fit, typesetter).largest().stream())
+                .findFirst();
+    }
+
+    private Optional<ItemLayout> largest() {
         return IntStream.rangeClosed(1, ZplLabels.MODULE_DOTS_MAX)
                 .mapToObj(design.resolution()::millimetres)
-                .filter(module -> Math.round(module * 1000) / 1000.0 >= design.symbol().moduleMillimetresMin
-                        && module <= Symbology.MODULE_MM_MAX)
+                .filter(module -> fit.allows(design.symbol(), module))
                 .flatMap(module -> Stream.of(Arrangement.values())
                         .flatMap(arrangement -> withLargestLetters(arrangement, module).stream()))
                 .max(Comparator.<ItemLayout>comparingDouble(one -> Math.min(
@@ -84,14 +94,14 @@ final class LayoutSearch {
 
     private Optional<ItemLayout> attempt(Arrangement arrangement, double module, double size) {
         // more than the standard asks for, because neither a cut nor a letter lies exactly
-        double quiet = barcode.quietModules() * module + 0.6;
+        double quiet = barcode.quietModules() * module + (fit == LabelFit.USUAL ? 0.6 : 0.25);
         double corner = design.resolution().nearest(Math.max(margin, border + quiet));
         double behindSymbol = corner + sideModules * module + quiet;
         double bottom =
                 design.grid().height() - margin - (design.has(LabelPart.HIDDEN_CODE) ? HIDDEN_CODE_EMS * size : 0);
         List<Figure> common = new ArrayList<>();
         LabelColumn heading = arrangement == Arrangement.BOTH_BELOW
-                ? column(common, corner, behindSymbol, size)
+                ? column(common, indent(arrangement, corner, fit.codeEms * size), behindSymbol, size)
                 : column(common, behindSymbol, corner, size);
         if (2 * corner + sideModules * module
                         > Math.min(design.grid().width(), design.grid().height())
@@ -99,16 +109,26 @@ final class LayoutSearch {
                 || !heading.holds(HEADING_EMS_MIN)) {
             return Optional.empty();
         }
-        writeHeading(heading);
+        if (fit != LabelFit.BARE) {
+            writeHeading(heading);
+        }
         LabelColumn text = arrangement == Arrangement.TEXT_BELOW
                 ? column(common, corner, Math.max(behindSymbol, heading.bottom()), size)
                 : heading;
-        text.text("(01)" + facts.gtin(), 1);
-        text.text(facts.lot().elements().stream().map(Gs1Data.Element::readable).collect(Collectors.joining(" ")), 1);
+        if (fit != LabelFit.BARE) {
+            text.text("(01)" + facts.gtin(), 1);
+            text.text(
+                    facts.lot().elements().stream()
+                            .map(Gs1Data.Element::readable)
+                            .collect(Collectors.joining(" ")),
+                    1);
+        }
         LabelColumn.Slot serial = text.slot(1);
         LabelColumn.Slot number = text.slot(1);
-        facts.packLines().forEach(line -> text.text(line, 1));
-        if (text.bottom() > bottom || !text.holds(SERIAL_EMS)) {
+        if (fit != LabelFit.BARE) {
+            facts.packLines().forEach(line -> text.text(line, 1));
+        }
+        if (text.bottom() > bottom || !text.holds(fit.codeEms) || !holdsHiddenField(common, corner, size)) {
             return Optional.empty();
         }
         if (border > 0) {
@@ -122,7 +142,26 @@ final class LayoutSearch {
                 ? Optional.of(hiddenField(common, corner, bottom, size))
                 : Optional.empty();
         return Optional.of(new ItemLayout(
-                design, facts, common, new Figure.Symbol(corner, corner, module, barcode), serial, number, hidden));
+                design,
+                facts,
+                fit,
+                common,
+                new Figure.Symbol(indent(arrangement, corner, sideModules * module), corner, module, barcode),
+                serial,
+                number,
+                hidden));
+    }
+
+    /** A symbol with nothing but the code below it is centred, and so is the code. */
+    private double indent(Arrangement arrangement, double corner, double width) {
+        return fit == LabelFit.BARE && arrangement == Arrangement.BOTH_BELOW
+                ? design.resolution().nearest(Math.max(corner, (design.grid().width() - width) / 2))
+                : corner;
+    }
+
+    private boolean holdsHiddenField(List<Figure> common, double left, double size) {
+        return !design.has(LabelPart.HIDDEN_CODE)
+                || column(common, left, 0, size).holds(LabelFit.USUAL.codeEms);
     }
 
     private LabelColumn column(List<Figure> common, double left, double top, double size) {

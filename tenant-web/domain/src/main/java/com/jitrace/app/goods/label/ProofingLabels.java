@@ -8,9 +8,11 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -53,10 +55,12 @@ public class ProofingLabels {
         Optional<Product> found =
                 unitOfWork.inOwnDatabase(session -> Optional.ofNullable(session.find(CodeBatch.class, Sql.ascii(ref)))
                         .map(batch -> session.find(Product.class, batch.productId())));
-        if (found.isEmpty()) {
-            return LabelProof.Unprintable.of("batch", "capture.unknown-batch");
-        }
-        Product product = found.get();
+        return found.map(product -> ofProduct(design, product, lotName))
+                .orElseGet(() -> LabelProof.Unprintable.of("batch", "capture.unknown-batch"));
+    }
+
+    /** The same for one of the brand's products. */
+    public LabelProof ofProduct(LabelDesign design, Product product, String lotName) {
         Optional<PrintedLot> lot = lotName.isEmpty()
                 ? Optional.of(PrintedLot.NONE)
                 : unitOfWork.inOwnDatabase(
@@ -64,9 +68,15 @@ public class ProofingLabels {
         if (lot.isEmpty()) {
             return LabelProof.Unprintable.of("lot", "labels.lot-unknown", lotName);
         }
-        return packs.printedLines(unitOfWork.user().organisation(), product.gtin())
+        OrganisationId brand = unitOfWork.user().organisation();
+        LabelProof proof = packs.printedLines(brand, product.gtin())
                 .map(lines -> proof(design, product.name(), product.gtin(), lot.get(), lines))
                 .orElseGet(() -> LabelProof.Unprintable.of("", "packs.label-failed"));
+        return proof instanceof LabelProof.Printable fits
+                        && !design.symbol().isQr()
+                        && packs.requiresQrCode(brand, product.gtin())
+                ? fits.with(Sentence.of("labels.qr-required"))
+                : proof;
     }
 
     private LabelProof proof(LabelDesign design, String product, String gtin, PrintedLot lot, List<String> packLines) {

@@ -4,15 +4,28 @@ package com.jitrace.app.goods.label;
 public enum Symbology {
     /** A GS1 Digital Link, which the camera of any phone opens. */
     QR(0.396),
+    /** A link with only the code, for small packs. Tills find no GTIN in it. */
+    QR_SHORT(0.396),
     /** An element string for retail. */
     DATA_MATRIX(0.396),
     DATA_MATRIX_HEALTHCARE(0.254);
 
     static final double MODULE_MM_MAX = 0.99;
 
+    /** Two dots at 203 dpi, or three at 300. */
+    static final double MODULE_MM_MIN = 0.25;
+
     final double moduleMillimetresMin;
 
     Symbology(double moduleMillimetresMin) {
         this.moduleMillimetresMin = moduleMillimetresMin;
+    }
+
+    boolean isQr() {
+        return this == QR || this == QR_SHORT;
+    }
+
+    boolean meetsGs1Size(double moduleMillimetres) {
+        return Math.round(moduleMillimetres * 1000) / 1000.0 >= moduleMillimetresMin;
     }
 }

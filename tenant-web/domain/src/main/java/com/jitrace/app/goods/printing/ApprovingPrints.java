@@ -40,7 +40,11 @@ class ApprovingPrints implements Decidable {
         if (order.withdrawn()) {
             return new Hindered("print.decline-withdrawn", "");
         }
-        String job = jobs.start(session, order.writing()).id();
+        return start(rows, order);
+    }
+
+    Executed start(PrintOrderRows rows, PrintOrder order) {
+        String job = jobs.start(rows.session(), order.writing()).id();
         rows.update(order.id(), "job_id = ?, download_open = 1", job);
         return new Executed("job:" + job);
     }

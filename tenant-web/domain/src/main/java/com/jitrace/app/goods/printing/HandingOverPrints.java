@@ -11,8 +11,13 @@ import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /** Gives the archive of a print order to its printer, once. The brand can allow another download, or withdraw the order. */
 @ApplicationScoped
@@ -53,6 +58,22 @@ public class HandingOverPrints {
             book.publish(rows, order, PrintState.DOWNLOADED);
             return PrintOutcome.done(file.get());
         });
+    }
+
+    /** Writes one ZIP with the archives of all products that were ordered with this one. Each download counts only when its turn comes. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public void downloadAll(String id, OutputStream out) throws IOException {
+        ZipOutputStream zip = new ZipOutputStream(out);
+        zip.setLevel(Deflater.NO_COMPRESSION);
+        for (PrintOrder order : book.readyWith(id)) {
+            if (download(order.id()) instanceof PrintOutcome.Done<Jobs.Readable>(Jobs.Readable archive)) {
+                zip.putNextEntry(new ZipEntry(
+                        order.product().replaceAll("[^\\p{L}\\p{N}]+", "-").replaceFirst("(?<=^.{60}).+", "") + "-"
+                                + archive.result().name()));
+                Files.copy(archive.file(), zip);
+            }
+        }
+        zip.finish();
     }
 
     /** Allows one more download; an archive that is gone is written again. */

@@ -17,6 +17,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +29,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class OrderingPrints {
-    public record Ordered(String id, String approval) {}
+    public record Ordered(String id, String approval, List<Sentence> warnings) {}
 
     private final UnitOfWork unitOfWork;
     private final DesigningLabels designs;
@@ -58,15 +59,20 @@ public class OrderingPrints {
                 .list(session, row -> new Partners.Addressee(row.getString(1), row.getString(2))));
     }
 
+    /** @param party "" for the brand itself */
+    Optional<String> printerName(String party) {
+        return party.isEmpty()
+                ? Optional.of(unitOfWork.user().organisationName())
+                : printers().stream()
+                        .filter(one -> one.party().equals(party))
+                        .map(Partners.Addressee::name)
+                        .findFirst();
+    }
+
     /** Cancelled codes in the range are left out. */
     public PrintOutcome<Ordered> order(PrintRequest request) {
         Optional<LabelDesign> design = designs.find(request.design());
-        Optional<String> printer = request.printer().isEmpty()
-                ? Optional.of(unitOfWork.user().organisationName())
-                : printers().stream()
-                        .filter(one -> one.party().equals(request.printer()))
-                        .map(Partners.Addressee::name)
-                        .findFirst();
+        Optional<String> printer = printerName(request.printer());
         if (design.isEmpty()) {
             return PrintOutcome.refused("design", "labels.design-unknown");
         }
@@ -119,7 +125,7 @@ public class OrderingPrints {
                 .ask(session, new Question(PrintOrder.KIND, batch.ref(), question))
                 .id();
         rows.insert(id, request, design, items, proof.svg(), approval);
-        return PrintOutcome.done(new Ordered(id, approval));
+        return PrintOutcome.done(new Ordered(id, approval, proof.warnings()));
     }
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */

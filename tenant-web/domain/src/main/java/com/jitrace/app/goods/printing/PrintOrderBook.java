@@ -70,6 +70,19 @@ class PrintOrderBook {
                         .list(session, row -> new Listed(party.tenant(), row.getString(1), row.getLong(2))));
     }
 
+    /** Those of the orders that were placed together with this one whose files the user can download now. */
+    List<PrintOrder> readyWith(String id) {
+        return list(
+                        Sql.of(
+                                "download_open = 1 AND approval_id = (SELECT x.approval_id FROM print_order x WHERE x.id = ?)",
+                                Sql.ascii(id)),
+                        0,
+                        CodeOrderImporter.ROWS_MAX)
+                .stream()
+                .filter(order -> order.state() == PrintOrder.PrintState.READY && order.isPrintedBy(user()))
+                .toList();
+    }
+
     Optional<PrintOrder> find(String id) {
         return list(Sql.of("id = ?", Sql.ascii(id)), 0, 1).stream().findFirst();
     }

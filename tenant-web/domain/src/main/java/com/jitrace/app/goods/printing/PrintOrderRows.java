@@ -37,6 +37,14 @@ record PrintOrderRows(Session session, OrganisationId brand, long now) {
         return get(id);
     }
 
+    /** The same for all orders that one approval covers. */
+    List<PrintOrder> lockApproved(String approval) {
+        return where(Sql.of(
+                "o.id IN (?)",
+                Sql.of("SELECT id FROM print_order WHERE approval_id = ? FOR UPDATE", approval)
+                        .texts(session)));
+    }
+
     void insert(String id, PrintRequest request, LabelDesign design, Pieces items, String preview, String approval) {
         Sql.of(
                         "INSERT INTO print_order (id, ref, items, design, file_format, per_file, lot, printer, note, preview, approval_id, ordered_at, wasted) VALUES (?, '')",

@@ -45,6 +45,11 @@ public class ReadingPrints {
         return book.find(id);
     }
 
+    /** How many archives {@link HandingOverPrints#downloadAll} would give. */
+    public int readyWith(String id) {
+        return book.readyWith(id).size();
+    }
+
     /** The brand's orders whose reports wait for an administrator. */
     @Allowed(Role.BRAND_ADMIN)
     public List<PrintOrder> toAccept() {

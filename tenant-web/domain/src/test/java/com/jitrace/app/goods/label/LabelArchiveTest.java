@@ -101,14 +101,20 @@ class LabelArchiveTest {
     void usualDesignsFitAndLeaveSamples() throws IOException {
         Path folder = Files.createDirectories(Path.of("target/label-samples"));
         Map<String, LabelDesign> designs = Map.of(
-                "qr-sheet", LabelDesign.STANDARD,
-                "qr-card", SampleLabels.sheet(LabelStock.A4_10, Symbology.QR, LabelPart.values()),
+                "qr-sheet",
+                LabelDesign.STANDARD,
+                "qr-card",
+                SampleLabels.sheet(LabelStock.A4_10, Symbology.QR, LabelPart.values()),
                 "qr-roll",
-                        SampleLabels.roll(
-                                60, 40, 203, Symbology.QR, LabelPart.LOGO, LabelPart.NAMES, LabelPart.HIDDEN_CODE),
-                "qr-square", SampleLabels.roll(40, 40, 203, Symbology.QR, LabelPart.LOGO),
-                "matrix-roll", SampleLabels.roll(50, 30, 203, Symbology.DATA_MATRIX, LabelPart.NAMES),
-                "matrix-small", SampleLabels.roll(40, 20, 300, Symbology.DATA_MATRIX_HEALTHCARE));
+                SampleLabels.roll(60, 40, 203, Symbology.QR, LabelPart.LOGO, LabelPart.NAMES, LabelPart.HIDDEN_CODE),
+                "qr-square",
+                SampleLabels.roll(40, 40, 203, Symbology.QR, LabelPart.LOGO),
+                "short-15mm",
+                SampleLabels.roll(15, 15, 300, Symbology.QR_SHORT, LabelPart.LOGO, LabelPart.NAMES),
+                "matrix-roll",
+                SampleLabels.roll(50, 30, 203, Symbology.DATA_MATRIX, LabelPart.NAMES),
+                "matrix-small",
+                SampleLabels.roll(40, 20, 300, Symbology.DATA_MATRIX_HEALTHCARE));
         for (Map.Entry<String, LabelDesign> design : designs.entrySet()) {
             LabelProof.Printable proof = SampleLabels.proof(design.getValue(), SampleLabels.facts("L_1-26"));
             for (LabelFormat format : LabelFormat.values()) {

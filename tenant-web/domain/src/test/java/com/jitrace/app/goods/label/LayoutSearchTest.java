@@ -7,14 +7,18 @@ import com.jitrace.app.label.Barcode;
 import com.jitrace.app.label.Figure;
 import com.jitrace.app.label.Gs1Data;
 import com.jitrace.app.label.Typesetter;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.rules.TestSize;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LayoutSearchTest {
     @Test
@@ -26,14 +30,14 @@ class LayoutSearchTest {
         try (Typesetter typesetter = new Typesetter()) {
             for (int i = 0; i < 60; i++) {
                 LabelDesign design = SampleLabels.roll(
-                        random.nextInt(20, 100),
-                        random.nextInt(15, 80),
+                        random.nextInt(15, 100),
+                        random.nextInt(12, 80),
                         random.nextBoolean() ? 203 : 300,
-                        List.of(Symbology.values()).get(i % 3),
+                        List.of(Symbology.values()).get(i % 4),
                         Stream.of(LabelPart.values())
                                 .filter(part -> random.nextBoolean())
                                 .toArray(LabelPart[]::new));
-                Optional<ItemLayout> layout = new LayoutSearch(design, facts.get(i % 2), typesetter).best();
+                Optional<ItemLayout> layout = LayoutSearch.best(design, facts.get(i / 4 % 2), typesetter);
                 if (layout.isPresent()) {
                     fitting++;
                     check(layout.get(), typesetter);
@@ -43,10 +47,31 @@ class LayoutSearchTest {
         assertThat(fitting).isBetween(20, 59);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "15, 15, 300, QR_SHORT, BARE",
+        "16, 16, 203, QR_SHORT, BARE",
+        "24, 12, 300, QR_SHORT, BARE",
+        "20, 20, 300, QR, NARROW",
+        "25, 25, 300, QR, SMALL",
+        "30, 30, 300, QR, USUAL"
+    })
+    void aSmallLabelGivesUpNoMoreThanItMust(int width, int height, int dpi, Symbology symbol, LabelFit fit) {
+        LabelDesign design = new LabelDesign("Small", LabelStock.ROLL, width, height, dpi, symbol, Set.of(), "", "");
+        try (Typesetter typesetter = new Typesetter()) {
+            ItemLayout layout = LayoutSearch.best(design, SampleLabels.facts(""), typesetter)
+                    .orElseThrow();
+            assertThat(layout.fit()).isEqualTo(fit);
+            check(layout, typesetter);
+        }
+    }
+
     private static void check(ItemLayout layout, Typesetter typesetter) {
         LabelDesign design = layout.design();
-        assertThat(layout.symbol().module())
-                .isBetween(design.symbol() == Symbology.DATA_MATRIX_HEALTHCARE ? 0.2539 : 0.396, 0.99);
+        boolean healthcare = design.symbol() == Symbology.DATA_MATRIX_HEALTHCARE;
+        assertThat(layout.symbol().module()).isBetween(healthcare ? 0.2539 : 0.25, 0.99);
+        assertThat(layout.warnings().contains(Sentence.of("labels.below-retail", 0.396)))
+                .isEqualTo(!healthcare && layout.symbol().module() < 0.396);
         Rectangle2D label = new Rectangle2D.Double(0, 0, design.width(), design.height());
         Rectangle2D quiet = area(layout.symbol(), typesetter);
         LabelItem widest = new LabelItem("WWWWW", 1_000_000, "W".repeat(20), "W".repeat(13));

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.file;
 
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
@@ -16,6 +17,7 @@ import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.FacesContext;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,13 +26,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a file from the page of its kind, and leads to its preview. */
 @Named
 @RequestScoped
 public class UploadForm {
+    private static final String QUANTITY_FIELD = "quantity-";
+
     private @Nullable Part file;
     private @Nullable PlaceForm place;
     private String act = "sell";
@@ -81,12 +87,38 @@ public class UploadForm {
         return upload(WasteImporter.KIND, WasteImporter.options(shell.parameter("id"), printed));
     }
 
+    /** Without a file, the fields {@code quantity-GTIN} are the order. */
+    public @Nullable String checkCodes(String format, String design, String printer) throws IOException {
+        ImportOptions options = CodeOrderImporter.options(format, design, printer);
+        Map<String, String> quantities = new TreeMap<>();
+        FacesContext.getCurrentInstance()
+                .getExternalContext()
+                .getRequestParameterMap()
+                .forEach((name, value) -> {
+                    if (name.startsWith(QUANTITY_FIELD) && !value.isBlank()) {
+                        quantities.put(name.substring(QUANTITY_FIELD.length()), value);
+                    }
+                });
+        if (quantities.isEmpty() == (file == null)) {
+            return shell.refuse(shell.say("print.quantities-or-file"));
+        }
+        return file == null
+                ? stage(CodeOrderImporter.KIND, CodeOrderImporter.file(quantities), options)
+                : upload(CodeOrderImporter.KIND, options);
+    }
+
     private @Nullable String upload(String kind, ImportOptions options) throws IOException {
         if (file == null) {
             return shell.refuseAt("file", shell.say("products.no-file"));
         }
         try (InputStream in = file.getInputStream()) {
-            return FilePage.redirect(importing.upload(kind, in.readNBytes(TableKind.BYTES_MAX + 1), options));
+            return stage(kind, in.readNBytes(TableKind.BYTES_MAX + 1), options);
+        }
+    }
+
+    private @Nullable String stage(String kind, byte[] bytes, ImportOptions options) {
+        try {
+            return FilePage.redirect(importing.upload(kind, bytes, options));
         } catch (UnreadableTable e) {
             return shell.refuseAt("file", e.fault().in(shell.text()));
         }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
@@ -58,6 +59,11 @@ public class ProductList {
             names = listing.names();
         }
         return names;
+    }
+
+    /** None if they are more than one order takes. */
+    public List<ListingProducts.ProductName> orderable() {
+        return names().size() <= CodeOrderImporter.ROWS_MAX ? names() : List.of();
     }
 
     public List<ListingProducts.OrderName> orders() {

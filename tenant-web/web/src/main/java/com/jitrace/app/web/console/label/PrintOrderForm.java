@@ -72,7 +72,7 @@ public class PrintOrderForm {
                 typed -> designs.find(design)
                         .map(chosen -> LabelPreview.of(
                                 chosen, proofing.ofBatch(chosen, shell.parameter("batch"), lot), shell.text()))
-                        .orElseGet(() -> new LabelPreview("", shell.say("labels.design-unknown"))));
+                        .orElseGet(() -> LabelPreview.missing(shell.say("labels.design-unknown"))));
     }
 
     public @Nullable String order() {

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.printing.HandingOverPrints;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.ReportingPrints;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -67,6 +68,21 @@ public class PrintStepsForm {
             Files.copy(file.get().file(), answer.getResponseOutputStream());
             faces.responseComplete();
         }
+    }
+
+    public void downloadAll(String id) throws IOException {
+        if (page.readyTogether() == 0) {
+            shell.refuse(shell.say("print.no-download"));
+            return;
+        }
+        // before the answer begins, because it may lead to another page
+        Caller.requireRecentFactor();
+        FacesContext faces = FacesContext.getCurrentInstance();
+        ExternalContext answer = faces.getExternalContext();
+        answer.setResponseContentType("application/zip");
+        answer.setResponseHeader("Content-Disposition", "attachment; filename=\"labels.zip\"");
+        handingOver.downloadAll(id, answer.getResponseOutputStream());
+        faces.responseComplete();
     }
 
     public @Nullable String reopen(String id) {

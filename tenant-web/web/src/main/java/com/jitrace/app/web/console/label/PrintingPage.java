@@ -25,6 +25,7 @@ public class PrintingPage {
     private Optional<PrintOrder> order = Optional.empty();
     private Optional<ReadingPrints.WasteBalance> balance = Optional.empty();
     private @Nullable List<PrintOrder> rows;
+    private @Nullable Integer readyTogether;
     private final ReadingPrints reading;
     private final CurrentUser user;
     private final Here here;
@@ -117,6 +118,14 @@ public class PrintingPage {
     public boolean offersDownload() {
         return order.filter(one -> one.state() == PrintOrder.PrintState.READY && one.isPrintedBy(user.required()))
                 .isPresent();
+    }
+
+    /** How many products that were ordered with this one have files for this user. */
+    public int readyTogether() {
+        if (readyTogether == null) {
+            readyTogether = order.map(one -> reading.readyWith(one.id())).orElse(0);
+        }
+        return readyTogether;
     }
 
     public boolean offersReport() {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.dryrun;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.packing.LineImporter;
+import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.governance.tier.PartnerImporter;
@@ -18,6 +19,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
+import com.jitrace.app.web.rest.label.LabelOptions;
 import com.jitrace.app.web.rest.line.LinePlace;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -55,6 +57,16 @@ public class DryRunsResource {
     @Operation(operationId = "tryCatalogueFile", summary = "Try a catalogue")
     public DryRunAnswer products(@Context HttpHeaders headers, @BeanParam IgnoredColumns ignored, byte[] file) {
         return answer(ignored.in(CatalogueImporter.KIND, ImportOptions.NONE), ProductsResource.inUtf8(headers, file));
+    }
+
+    @POST
+    @Path("code-orders")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CODES)
+    @Operation(operationId = "tryCodeOrder", summary = "Try an order for several products")
+    public DryRunAnswer codes(@BeanParam LabelOptions labels, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(CodeOrderImporter.KIND, labels.options()), file);
     }
 
     @POST

@@ -9,7 +9,9 @@ import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.text.Sentence;
 import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -83,8 +85,11 @@ public class LabelDesignsResource {
             Symbology symbol,
             List<LabelDesign.LabelPart> parts,
             String english,
-            String chinese) {
-        static LabelDesignAnswer of(DesigningLabels.Saved saved) {
+            String chinese,
+
+            @Schema(description = "Warnings, in the answer to saving it")
+            Optional<List<Note>> notes) {
+        static LabelDesignAnswer of(DesigningLabels.Saved saved, List<Sentence> warnings) {
             LabelDesign design = saved.design();
             return new LabelDesignAnswer(
                     saved.id(),
@@ -96,7 +101,8 @@ public class LabelDesignsResource {
                     design.symbol(),
                     design.parts().stream().sorted().toList(),
                     design.english(),
-                    design.chinese());
+                    design.chinese(),
+                    Note.of(warnings));
         }
     }
 
@@ -110,7 +116,9 @@ public class LabelDesignsResource {
     @NeedsScope(Scope.CODES)
     @Operation(operationId = "listLabelDesigns", summary = "List label designs")
     public List<LabelDesignAnswer> all() {
-        return designs.all().stream().map(LabelDesignAnswer::of).toList();
+        return designs.all().stream()
+                .map(saved -> LabelDesignAnswer.of(saved, List.of()))
+                .toList();
     }
 
     @POST
@@ -121,7 +129,9 @@ public class LabelDesignsResource {
     public Response save(LabelDesignRequest request) {
         return switch (designs.save(request.id().orElse(""), request.design())) {
             case DesigningLabels.Saved saved ->
-                Response.ok(LabelDesignAnswer.of(saved)).build();
+                Response.ok(LabelDesignAnswer.of(
+                                saved, proofing.ofSample(saved.design()).warnings()))
+                        .build();
             case DesigningLabels.NotSaved not -> ListAnswer.refused(not.faults());
         };
     }

@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -72,7 +73,10 @@ public class PrintOrdersResource {
             String id,
 
             @Schema(description = "An administrator decides about it at /approvals")
-            String approval) {}
+            String approval,
+
+            @Schema(description = "Warnings about the labels")
+            Optional<List<Note>> notes) {}
 
     public record PrintReportRequest(
             @Schema(description = "How many labels are good")
@@ -130,7 +134,8 @@ public class PrintOrdersResource {
                         request.lot().orElse(""),
                         request.printer().orElse(""),
                         request.note().orElse(""))),
-                ordered -> Response.accepted(new PrintOrderAsked(ordered.id(), ordered.approval()))
+                ordered -> Response.accepted(
+                                new PrintOrderAsked(ordered.id(), ordered.approval(), Note.of(ordered.warnings())))
                         .location(URI.create("/api/v1/print-orders/" + ordered.id()))
                         .build());
     }

@@ -1,0 +1,186 @@
+package com.jitrace.app.goods.printing;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.ProofingLabels;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.CsvLine;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.WrittenNumber;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads an order of codes, and of their labels, for a list of products. */
+@ApplicationScoped
+public class CodeOrderImporter implements Importer {
+    public static final String KIND = "codes";
+    public static final int ROWS_MAX = 300;
+
+    private static final String PRODUCT = "gtin";
+    private static final String QUANTITY = "quantity";
+    private static final String LOT = "lot";
+    private static final List<FileField> FIELDS = List.of(
+            FileField.of(PRODUCT, Translated.of("print.gtin-or-sku"), List.of(Header.GTIN, Header.SKU))
+                    .required(),
+            FileField.of(QUANTITY, Header.QUANTITY).required(),
+            FileField.of(LOT, Header.LOT));
+
+    private final CurrentUser user;
+    private final Catalogue catalogue;
+    private final ProofingLabels proofing;
+    private final OrderingCodes codes;
+    private final OrderingTogether ordering;
+
+    @Inject
+    CodeOrderImporter(
+            CurrentUser user,
+            Catalogue catalogue,
+            ProofingLabels proofing,
+            OrderingCodes codes,
+            OrderingTogether ordering) {
+        this.user = user;
+        this.catalogue = catalogue;
+        this.proofing = proofing;
+        this.codes = codes;
+        this.ordering = ordering;
+    }
+
+    /** @param format of the labels, or "" for codes alone; the others are as in a {@link PrintRequest} */
+    public static ImportOptions options(String format, String design, String printer) {
+        return ImportOptions.of("format", format).with("design", design).with("printer", printer);
+    }
+
+    /** The file that orders these quantities, by GTIN. */
+    public static byte[] file(Map<String, String> quantities) {
+        StringBuilder file = new StringBuilder(CsvLine.of(List.of(PRODUCT, QUANTITY)));
+        quantities.forEach((gtin, quantity) -> file.append(CsvLine.of(List.of(gtin, quantity))));
+        return file.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+    }
+
+    /** A lot is printed on labels; codes alone have none. */
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return FIELDS.stream()
+                .filter(field ->
+                        !field.id().equals(LOT) || !options.text("format").isEmpty())
+                .toList();
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        ImportOptions options = check.options();
+        Optional<OrderingTogether.LabelChoice> labels = options.text("format").isEmpty()
+                ? Optional.empty()
+                : Optional.of(ordering.choose(options.text("format"), options.text("design"), options.text("printer")));
+        check.askAbout(Header.LOT, Header.EXPIRES, Header.SERIAL);
+        check.askAboutStatus();
+        List<OrderingTogether.OrderLine> lines = check.wholeRows().stream()
+                .flatMap(row -> line(row, labels, check).stream())
+                .toList();
+        long count = lines.stream().mapToLong(OrderingTogether.OrderLine::count).sum();
+        long left = codes.left();
+        if (count > left) {
+            check.fault(FieldFault.of(QUANTITY, "order.licence", left));
+        } else if (lines.isEmpty() && check.isGood()) {
+            check.fault(FieldFault.of(QUANTITY, "print.no-quantity"));
+        }
+        check.note(Sentence.of("print.order-sum", count, left));
+        labels.ifPresent(
+                choice -> check.note(Sentence.of("print.order-labels", choice.printerName(), choice.format())));
+        return run -> ordering.order(lines, labels, run);
+    }
+
+    private Optional<OrderingTogether.OrderLine> line(
+            FieldRow row, Optional<OrderingTogether.LabelChoice> labels, FileCheck check) {
+        int count = row.text(QUANTITY).isEmpty()
+                ? 0
+                : WrittenNumber.count(row.text(QUANTITY)).orElse(-1);
+        if (count == 0) {
+            check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(row.text(PRODUCT)));
+            check.noteOnce(Sentence.of("print.row-skipped", row.line()));
+            return Optional.empty();
+        }
+        int countMax = labels.map(choice -> choice.format().labelsMax).orElse(OrderingCodes.CODES_MAX);
+        if (count < 0 || count > countMax) {
+            check.fault(row.fault(QUANTITY, "order.count", countMax));
+        }
+        String lot = Lots.tidy(row.text(LOT));
+        return product(row, check)
+                .map(product -> {
+                    String preview = labels.map(
+                                    choice -> preview(proofing.ofProduct(choice.design(), product, lot), row, check))
+                            .orElse("");
+                    check.row(
+                            row.line(),
+                            RowEffect.ADD,
+                            () -> RowChange.of(product.name())
+                                    .with(QUANTITY, String.valueOf(count))
+                                    .with(LOT, lot));
+                    return new OrderingTogether.OrderLine(row.line(), product, count, lot, preview);
+                })
+                .filter(line -> !check.hasFault(line.line()));
+    }
+
+    private Optional<Product> product(FieldRow row, FileCheck check) {
+        OrganisationId brand = user.required().organisation();
+        Optional<Product> product =
+                catalogue.withGtin(brand, row.text(PRODUCT)).or(() -> catalogue.withSku(brand, row.text(PRODUCT)));
+        if (product.isEmpty()) {
+            check.fault(row.fault(PRODUCT, "print.product-unknown", row.text(PRODUCT)));
+        } else if (product.get().isWithdrawn()) {
+            check.fault(row.fault(PRODUCT, "product.is-withdrawn", product.get().name()));
+        }
+        return product;
+    }
+
+    /** "" if it cannot be printed. */
+    private static String preview(LabelProof proof, FieldRow row, FileCheck check) {
+        proof.warnings().forEach(check::note);
+        return switch (proof) {
+            case LabelProof.Printable fits -> fits.svg();
+            case LabelProof.Unprintable not -> {
+                not.faults().forEach(fault -> check.fault(fault.inLine(row.line())));
+                yield "";
+            }
+        };
+    }
+}

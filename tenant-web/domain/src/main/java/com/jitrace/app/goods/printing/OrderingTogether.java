@@ -1,0 +1,150 @@
+package com.jitrace.app.goods.printing;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.BatchRefs;
+import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.goods.label.DesigningLabels;
+import com.jitrace.app.goods.label.LabelDesign;
+import com.jitrace.app.goods.label.LabelFormat;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.approval.Question;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Orders the codes of several products, all or none. Each gets a batch and a print order of its own, and one approval covers them all. */
+@ApplicationScoped
+class OrderingTogether {
+    private static final int NAMED_MAX = 20;
+
+    /** @param printer a partner's party, or "" */
+    record LabelChoice(LabelFormat format, LabelDesign design, String printer, String printerName) {}
+
+    /** @param preview SVG, or "" without labels */
+    record OrderLine(int line, Product product, int count, String lot, String preview) {}
+
+    /** Rolls back the lines before the refused one. */
+    private static final class LineRefused extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient FieldFault fault;
+
+        LineRefused(FieldFault fault) {
+            super(fault.code());
+            this.fault = fault;
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final BatchRefs batchRefs;
+    private final QuotaReservation reservation;
+    private final DesigningLabels designs;
+    private final OrderingPrints prints;
+    private final TwoPersons twoPersons;
+
+    @Inject
+    OrderingTogether(
+            UnitOfWork unitOfWork,
+            BatchRefs batchRefs,
+            QuotaReservation reservation,
+            DesigningLabels designs,
+            OrderingPrints prints,
+            TwoPersons twoPersons) {
+        this.unitOfWork = unitOfWork;
+        this.batchRefs = batchRefs;
+        this.reservation = reservation;
+        this.designs = designs;
+        this.prints = prints;
+        this.twoPersons = twoPersons;
+    }
+
+    LabelChoice choose(String format, String design, String printer) throws UnreadableTable {
+        return new LabelChoice(
+                Stream.of(LabelFormat.values())
+                        .filter(one -> one.name().equalsIgnoreCase(format))
+                        .findFirst()
+                        .orElseThrow(() -> new UnreadableTable("print.format-unknown")),
+                designs.find(design).orElseThrow(() -> new UnreadableTable("labels.design-unknown")),
+                printer,
+                prints.printerName(printer).orElseThrow(() -> new UnreadableTable("print.printer-unknown")));
+    }
+
+    /** The outcome's ids are the new batches. */
+    ListOutcome order(List<OrderLine> lines, Optional<LabelChoice> labels, ImportRun run) {
+        Map<String, OrderLine> byBatch = new LinkedHashMap<>();
+        while (byBatch.size() < lines.size()) {
+            byBatch.putIfAbsent(batchRefs.unusedRef(), lines.get(byBatch.size()));
+        }
+        try {
+            return unitOfWork.inOwnDatabase(session -> {
+                reservation.alone(session);
+                return run.whole(session, () -> {
+                    byBatch.forEach((ref, line) -> reserve(session, ref, line));
+                    labels.ifPresent(choice -> orderLabels(session, byBatch, choice));
+                    return new ListOutcome.Stored(List.copyOf(byBatch.keySet()), lines.size(), 0, List.of());
+                });
+            });
+        } catch (LineRefused e) {
+            return new ListOutcome.NotStored(List.of(e.fault));
+        }
+    }
+
+    private void reserve(Session session, String ref, OrderLine line) {
+        if (reservation.reserve(session, unitOfWork.user(), ref, line.product().id(), line.count())
+                instanceof OrderingCodes.NotOrdered not) {
+            throw new LineRefused(FieldFault.of("", not.code(), not.argument()).inLine(line.line()));
+        }
+    }
+
+    private void orderLabels(Session session, Map<String, OrderLine> byBatch, LabelChoice labels) {
+        CanonicalJson question = CanonicalJson.EMPTY
+                .with("batches", List.copyOf(byBatch.keySet()))
+                .with(
+                        "count",
+                        byBatch.values().stream().mapToLong(OrderLine::count).sum())
+                .with("format", labels.format().name())
+                .with("printer", labels.printerName())
+                .with(
+                        "products",
+                        byBatch.values().stream()
+                                .limit(NAMED_MAX)
+                                .map(line ->
+                                        line.count() + " × " + line.product().name())
+                                .collect(Collectors.joining("; ", "", byBatch.size() > NAMED_MAX ? "; …" : "")))
+                .with("secret", labels.design().has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
+        String approval = twoPersons
+                .ask(session, new Question(ApprovingTogether.KIND, String.valueOf(byBatch.size()), question))
+                .id();
+        PrintOrderRows rows = new PrintOrderRows(session, unitOfWork.user().organisation(), unitOfWork.now());
+        byBatch.forEach((ref, line) -> rows.insert(
+                unitOfWork.newId(),
+                new PrintRequest(
+                        ref,
+                        0,
+                        Optional.empty(),
+                        "",
+                        labels.format(),
+                        Optional.empty(),
+                        line.lot(),
+                        labels.printer(),
+                        ""),
+                labels.design(),
+                Pieces.of(ref, 0, line.count() - 1),
+                line.preview(),
+                approval));
+    }
+}

@@ -1,0 +1,45 @@
+package com.jitrace.app.web.rest.label;
+
+import com.jitrace.app.goods.printing.CodeOrderImporter;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** Orders of codes and labels for several products. */
+@Path("code-orders")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class CodeOrdersResource {
+    @Inject
+    private ImportingAtOnce importing;
+
+    @POST
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.CODES)
+    @Operation(
+            operationId = "orderCodesByFile",
+            summary = "Order codes and labels for several products",
+            description =
+                    "The columns are gtin or sku, quantity and lot. The answer's ids are the new batches. One request at /approvals covers all labels.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response order(@BeanParam LabelOptions labels, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return ListAnswer.of(
+                importing.take(ignored.in(CodeOrderImporter.KIND, labels.options()), file, Integer.MAX_VALUE));
+    }
+}
